@@ -7,7 +7,8 @@
 use std::fmt::Debug;
 use std::ops::ControlFlow;
 
-use sim_search::{Findings, Search, Steps, System};
+use sim_search::search::Search;
+use sim_search::{Findings, Steps, System};
 use sim_specs::Symmetry;
 use sim_specs::replication::{Bounds, Replication, Variant};
 use sim_specs::two_phase_commit::TwoPhaseCommit;

@@ -9,7 +9,8 @@ use checker::watch::Watch;
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use models::config::Config;
 use models::rules::Features;
-use models::settle::settled;
+use models::world::settle::settled;
+
 use sim_benches::tour;
 
 fn plan(config: &Config, sampler: SamplerKind, runs: u64, on_violation: OnViolation) -> Plan<'_> {

@@ -5,8 +5,8 @@ use checker::cluster::Cluster;
 use checker::properties::{REGISTERED, STEP};
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
 use models::rules::Features;
-use models::settle::settled;
-use sim_search::Search;
+use models::world::settle::settled;
+use sim_search::search::Search;
 use sim_specs::Symmetry;
 use sim_specs::two_phase_commit::TwoPhaseCommit;
 

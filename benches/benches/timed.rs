@@ -3,11 +3,13 @@
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use models::config::Config;
 use models::message::Command;
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::ids::{ClientId, Node, TopicIndex};
-use models::{Kafka, World, latency};
-use sim_benches::steady;
+use models::world::latency;
+use models::{Kafka, World};
 use sim_core::{Action, Harmless, Instant, Span, Timed};
+
+use sim_benches::steady;
 
 const EVENTS: u64 = 100_000;
 

@@ -1,8 +1,8 @@
 //! Cluster configurations for the benchmarks.
 
 use models::config::{Balance, ClientConfig, ClientKind, Config, PartitionConfig, ProducerConfig, TimeModel, Times};
-use models::message::Acks;
 use models::rules::Features;
+use models::terms::Acks;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
 use sim_core::{Latency, Span};

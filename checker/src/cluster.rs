@@ -9,18 +9,19 @@ use std::sync::Arc;
 
 use models::config::Config;
 use models::message::Msg;
-use models::settle::{goes_on, settled};
 use models::state::slots::{Slot, Value};
+use models::world::settle::{goes_on, settled};
 use models::{Kafka, World};
 use rustc_hash::{FxBuildHasher, FxHashSet};
-use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
-use sim_core::{Action, Input, Instance, Offer, Registered, Scratch, StepProperty, content, slot_mix};
+use sim_core::{
+    Action, ChoiceEnumerator, Input, Instance, Offer, Registered, Scratch, StepProperty, content, slot_mix,
+};
 use sim_search::engine::{self, BfsOptions, SearchError, SearchReport};
 use sim_search::interned::{AtRest, Graph, Interned, InternedSystem, Lasso, TooLarge};
 use sim_search::search::drawing::Drawing;
 use sim_search::search::{Progress, Report, Search};
-use sim_search::system::{Findings, Steps, System};
+use sim_search::{Findings, Steps, System};
 
 use crate::properties::Liveness;
 use crate::witness::{self, Reached};

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use models::broker::Stage;
-use models::message::Lane;
+use models::state::broker::Stage;
 use models::state::slots::Slot;
-use models::terms::actions::{Event, Timer};
 use models::terms::disks::{DirectoryChange, DiskEffect, DiskEvent};
 use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
+use models::terms::{Event, Lane, Timer};
 use models::{Kafka, World};
 use sim_core::Action;
 

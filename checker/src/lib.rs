@@ -35,4 +35,5 @@ mod spread;
 pub mod watch;
 pub mod witness;
 
-pub use sim_search::{Findings, Report, Search, Steps, System, Verdict, engine};
+pub use sim_search::search::{Search, Verdict};
+pub use sim_search::{Findings, Steps, System, engine};

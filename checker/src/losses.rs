@@ -6,18 +6,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use models::broker::Stage;
-use models::decisions::partition_change::Choice;
 use models::fact::{Fact, Stored};
-use models::message::Acks;
-use models::replication::{Role, read_remote, remote_store};
+use models::replication::{read_remote, remote_store};
+use models::state::broker::Stage;
 use models::state::ledger::{Excuse, Ledger, Promises};
 use models::state::log::Log;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
 use models::terms::disks::{Damage, DirectoryChange, DiskEvent};
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, RecordId};
-use models::{Kafka, World, authority};
+use models::terms::{Acks, Choice, Event};
+use models::world::authority;
+use models::{Kafka, World};
 use sim_core::{Action, Op, Scratch};
 
 use crate::copies::Copies;

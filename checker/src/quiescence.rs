@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use models::settle::{ends_a_fault, needs_nobody};
 use models::state::slots::Value;
+use models::world::settle::{ends_a_fault, needs_nobody};
 use models::{Kafka, World};
 use sim_core::{Action, Candidate, Enabled, Fingerprint, Scratch, SmallVec, Stream};
 

@@ -4,12 +4,12 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use models::Kafka;
-use models::client::Work;
 use models::metadata::Cluster;
-use models::replication::Role;
+use models::state::client::Work;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
 use models::state::zk::Active;
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::ids::{BrokerId, Node, Offset};
 use models::terms::migration::MigrationTimer;
 use models::terms::tiered::TierTimer;

@@ -9,7 +9,8 @@ use models::metadata::Cluster;
 use models::state::log::{Log, Outline};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::Partition;
-use models::{Kafka, World, authority, authority_slot};
+use models::world::{authority, authority_slot};
+use models::{Kafka, World};
 use sim_core::{Failure, Instance, Op, Registered, Scratch, SmallVec, StepProperty};
 
 use crate::properties::{Liveness, isr_active};

@@ -2,13 +2,13 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::decisions::partition_change::Choice;
 use models::fact::{Ending, Fact, Progress};
-use models::message::{Acks, FetchResult, Msg};
+use models::message::{FetchResult, Msg};
 use models::metadata::LogRecord;
 use models::rules::Exercised;
 use models::terms::ids::LeaderEpoch;
 use models::terms::tiered::TierFact;
+use models::terms::{Acks, Choice};
 use sim_core::{Op, Scratch};
 
 /// Name and meaning of each witness. The index is its bit.

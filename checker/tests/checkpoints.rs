@@ -13,10 +13,9 @@ use models::config::Config;
 use models::rules::Features;
 use models::terms::faults::{Fault, Faults};
 use sim_core::trace::Decision;
-use sim_search::Search;
 use sim_search::engine::{BfsOptions, Checkpointing, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::{Interned, InternedSystem};
-use sim_search::search::OnViolation;
+use sim_search::search::{OnViolation, Search};
 
 type Found = SearchReport<Decision<Kafka>>;
 

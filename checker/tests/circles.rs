@@ -4,12 +4,12 @@ use std::ops::ControlFlow;
 
 use checker::cluster::interned;
 use models::config::Config;
-use models::message::Lane;
 use models::rules::Features;
-use models::settle::{goes_on, settled};
 use models::state::slots::Slot;
+use models::terms::Lane;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Node};
+use models::world::settle::{goes_on, settled};
 use models::{Kafka, World};
 use sim_core::trace::perform;
 use sim_core::{Action, Failure, Offer, Scratch};

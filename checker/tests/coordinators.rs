@@ -1,23 +1,21 @@
 //! Worlds with coordinators and numbering producers in their slots: runs reach their end, and values survive a checkpoint.
 
 use checker::properties::shared::{ledger, subscriber};
-use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Workload};
-use models::config::{
-    ClientConfig, ClientKind, Config, ConsumerConfig, Coordination, PartitionConfig, Reset, TopicConfig, Wants,
-};
+use models::config::coordination::{Coordinated, Coordination, MemberConfig, NumberingConfig, Workload};
+use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, PartitionConfig, Reset, TopicConfig, Wants};
 use models::coordinator::TxnResult;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
 use models::fact::Ending;
 use models::rules::Features;
 use models::rules::coordination::Rules;
-use models::settle::{settle, settled};
 use models::state::slots::{Slot, Value};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{
     BrokerId, Brokers, ClientId, GroupIndex, Node, Offset, Partition, TopicIndex, TransactionIndex,
 };
 use models::terms::{Batch, Lane, Timer};
+use models::world::settle::{settle, settled};
 use models::{Kafka, World};
 use sim_core::{Action, Scratch};
 

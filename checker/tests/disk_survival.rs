@@ -9,10 +9,11 @@ use models::config::Config;
 use models::message::Command;
 use models::rules::Features;
 use models::state::slots::Value;
+use models::terms::Event;
 use models::terms::disks::DirectoryChange::{self, Drop, Fail, Free, Repair, Replace, Restore, Save};
 use models::terms::disks::Position::{First, Last, Middle};
 use models::terms::disks::{BackupId, CheckpointFile, Cut, Damage, FileFault, IndexEntry, TextFault};
-use models::terms::{BrokerId, ClientId, Event, Node};
+use models::terms::ids::{BrokerId, ClientId, Node};
 use sim_core::Action;
 use sim_specs::violations;
 

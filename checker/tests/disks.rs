@@ -1,8 +1,7 @@
 //! Faults of files and log directories. The numbers are those of the rules in `docs/disks.md`.
 
 use checker::properties::{LIVENESS, REGISTERED};
-use models::authority;
-use models::config::{Config, Control};
+use models::config::Config;
 use models::message::Command;
 use models::metadata::PartitionState;
 use models::rules::{Features, Switch};
@@ -11,7 +10,9 @@ use models::terms::disks::{
     Position, TextFault,
 };
 use models::terms::faults::Faults;
-use models::terms::{BrokerId, Event, LeaderEpoch, Node, Offset};
+use models::terms::ids::{BrokerId, LeaderEpoch, Node, Offset};
+use models::terms::{Control, Event};
+use models::world::authority;
 use sim_core::Action;
 
 use crate::manual_run::{ENDLESS, P, Run};

@@ -1,12 +1,14 @@
 //! All drivers agree: the same trace gives the same digest in every slot.
 
 use checker::cluster::{Cluster, Decided};
-use models::config::{Config, Control};
+use models::config::Config;
 use models::rules::{Features, PRESETS};
-use models::settle::settled;
 use models::state::slots::Value;
+use models::terms::Control;
 use models::terms::faults::{Fault, Faults};
-use models::{Kafka, World, latency};
+use models::world::latency;
+use models::world::settle::settled;
+use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Digest, Purpose, Recorded, Scratch, Seeded, Stream, Timed, content};
 use sim_search::{Steps, System};

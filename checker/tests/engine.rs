@@ -6,20 +6,21 @@ use checker::cluster::{answers_a_fetch, check_in_order, interned, search};
 use checker::properties::{REGISTERED, STEP};
 use checker::reduction::Steps;
 use models::Kafka;
-use models::config::{Config, Control, UncleanElection};
+use models::config::Config;
+use models::config::roster::Roster;
 use models::consensus::net::{self, Layer};
-use models::consensus::{raft, zab};
-use models::control::kraft::quorum::Roster;
+use models::consensus::raft::rules::Rules;
+use models::consensus::zab;
 use models::rules::Features;
-use models::settle::settled;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ControllerId};
+use models::terms::{Control, UncleanElection};
+use models::world::settle::settled;
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
-use sim_search::Search;
 use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::Interned;
-use sim_search::search::OnViolation;
+use sim_search::search::{OnViolation, Search};
 
 type Found = SearchReport<Decision<Kafka>>;
 
@@ -55,7 +56,7 @@ fn worlds() -> Vec<(&'static str, Config, usize)> {
     let brokers: Vec<BrokerId> = with_quorum.broker_ids().collect();
     let controllers = [1, 2, 3].map(ControllerId);
     with_quorum.control = Control::Quorum;
-    with_quorum.quorum = Some(Roster::new(&controllers, &brokers, raft::Rules::LISTED_VOTERS));
+    with_quorum.quorum = Some(Roster::new(&controllers, &brokers, Rules::LISTED_VOTERS));
     let mut with_zookeeper = small(Features::ZK_3_9, 2, &[(Fault::Kill, 1), (Fault::Expiry, 1)]);
     with_zookeeper.control = Control::ZooKeeper { ensemble: 3 };
     let mut with_servers = with_zookeeper.clone();

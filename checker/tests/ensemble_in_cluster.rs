@@ -3,15 +3,15 @@
 
 use checker::properties::REGISTERED;
 use models::World;
-use models::config::{Config, Control};
+use models::config::Config;
 use models::consensus::net::{self, Layer};
 use models::consensus::zab::{self, Rules};
 use models::rules::{Features, Switch};
-use models::settle::{settle, settled};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
 use models::terms::faults::Faults;
 use models::terms::ids::{BrokerId, ServerId};
+use models::terms::{Control, Event};
+use models::world::settle::{settle, settled};
 use sim_core::{Action, Failure, Scratch};
 
 /// Three brokers and three servers of ZooKeeper, without a clock.

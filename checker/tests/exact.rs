@@ -151,7 +151,7 @@ fn garbage_collection_and_threads_change_no_result() {
 fn an_interrupted_search_is_inconclusive() {
     let case = Case::new("kraft-4.4", 3, 1, &[Fault::Kill]);
     let checks = checks(&["no-committed-loss"]);
-    let stop = &mut |progress: sim_search::symbolic::SymbolicProgress| match progress.budgets {
+    let stop = &mut |progress: sim_search::symbolic::limits::SymbolicProgress| match progress.budgets {
         0 => ControlFlow::Continue(()),
         _ => ControlFlow::Break(()),
     };

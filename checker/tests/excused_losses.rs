@@ -6,16 +6,15 @@ use models::config::{Config, PartitionConfig};
 use models::coordinator::TxnResult;
 use models::coordinator::group::Entry;
 use models::coordinator::txn::{Marker, Producer};
-use models::decisions::partition_change::Choice;
 use models::fact::{Ending, Fact, Progress};
 use models::rules::Features;
-use models::settle::{settle, settled};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, GroupIndex, LeaderEpoch, Node, Offset, Partition, RecordId, TopicIndex};
 use models::terms::tiered::{RemoteStorage, TierSettings, TierTimer};
-use models::terms::{Batch, Header, Stamp, Timer};
+use models::terms::{Batch, Choice, Header, Stamp, Timer};
+use models::world::settle::{settle, settled};
 use sim_core::{Action, Failure, Scratch};
 
 use crate::coordinators::{CLASSIC, DATA, HOME, finish, group, idempotent, transaction};

@@ -3,15 +3,15 @@
 use checker::losses::{Premise, premise};
 use models::World;
 use models::config::Config;
-use models::decisions::partition_change::Choice;
 use models::fact::{Fact, Limit};
 use models::rules::Features;
-use models::settle::settled;
 use models::state::ledger::Excuse;
 use models::state::replica::{FetchState, Role};
 use models::state::slots::{Slot, Value};
+use models::terms::Choice;
 use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, Node, Partition};
+use models::world::settle::settled;
 
 use crate::coordinators::finish;
 use crate::properties::{

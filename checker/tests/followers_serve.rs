@@ -2,18 +2,17 @@
 
 use checker::properties::LIVENESS;
 use models::World;
-use models::client::{Client, Consuming, Work};
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, Wants};
 use models::fact::Fact;
-use models::message::{Command, Election, Lane};
+use models::message::Command;
 use models::rules::{Features, RedirectBy, RedirectTo, Switch};
-use models::settle::{next_harmless, settle, settled};
+use models::state::client::{Client, Consuming, Work};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
-use sim_core::chooser::Recorded;
-use sim_core::{Action, Failure, Offer, Op, Scratch};
+use models::terms::{Election, Event, Lane, Timer};
+use models::world::settle::{next_harmless, settle, settled};
+use sim_core::{Action, Failure, Offer, Op, Recorded, Scratch};
 
 const READER: Node = Node::Client(ClientId(1));
 const POLL: Action<models::Kafka> = Action::Command(READER, Command::Poll);

@@ -6,17 +6,17 @@ use std::ops::ControlFlow;
 use checker::cluster::{Cluster, answers_a_fetch, interned, search_in_order};
 use checker::properties::{REGISTERED, STEP};
 use checker::watch::Watch;
-use models::config::{Config, UncleanElection};
+use models::config::Config;
 use models::rules::Features;
-use models::settle::{goes_on, settled};
+use models::terms::UncleanElection;
 use models::terms::faults::{Fault, Faults};
+use models::world::settle::{goes_on, settled};
 use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Failure, Purpose, Scratch, Stream};
 use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
 use sim_search::interned::{AtRest, Interned, InternedSystem, Successors};
-use sim_search::search::{OnViolation, Report};
-use sim_search::{Search, Verdict};
+use sim_search::search::{OnViolation, Report, Search, Verdict};
 
 type Found = SearchReport<Decision<Kafka>>;
 

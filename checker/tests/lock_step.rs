@@ -2,16 +2,15 @@
 
 use checker::properties::LIVENESS;
 use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, Wants};
-use models::message::{Command, Lane};
+use models::message::Command;
 use models::metadata::{Cluster, PartitionState};
 use models::rules::{Features, Switch};
-use models::settle::{next_harmless, settled};
 use models::state::broker::{Life, Stage};
 use models::state::slots::{Slot, Value};
-use models::terms::Acks;
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::Faults;
 use models::terms::ids::{BrokerEpoch, BrokerId, ClientId, Node, Offset, Partition, TopicIndex};
+use models::terms::{Acks, Event, Lane, Timer};
+use models::world::settle::{next_harmless, settled};
 use models::{Kafka, World};
 use sim_core::{Action, Scratch};
 
@@ -62,7 +61,7 @@ impl Run<'_> {
     }
 
     fn metadata(&self) -> &Cluster {
-        models::authority(&self.0)
+        models::world::authority(&self.0)
     }
 
     fn partition(&self) -> &PartitionState {

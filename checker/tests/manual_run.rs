@@ -3,11 +3,11 @@
 use checker::properties::{Entry, PROPERTIES, STEP};
 use models::config::Config;
 use models::message::{Command, Msg};
-use models::settle::settled;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition};
+use models::world::settle::settled;
 use models::{Kafka, World};
 use sim_core::{Action, Enabled, Recorded, Scratch, StepProperty};
 

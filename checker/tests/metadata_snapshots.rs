@@ -4,10 +4,11 @@ use std::ops::ControlFlow;
 
 use checker::explore::{OnViolation, Plan, SamplerKind, Tried, explore};
 use checker::properties::{REGISTERED, STEP};
-use models::config::{Config, Control};
-use models::consensus::raft::Rules;
-use models::control::kraft::quorum::Roster;
+use models::config::Config;
+use models::config::roster::Roster;
+use models::consensus::raft::rules::Rules;
 use models::rules::{Features, Switch};
+use models::terms::Control;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ControllerId};
 

@@ -6,15 +6,15 @@
 
 use checker::properties::REGISTERED;
 use models::config::{Config, PartitionConfig};
-use models::message::{Command, Election, Lane};
+use models::message::Command;
 use models::metadata::PartitionState;
 use models::rules::{Features, FollowerEnds};
-use models::settle::{next_harmless, settle, settled};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
 use models::terms::faults::Faults;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
+use models::terms::{Election, Event, Lane};
+use models::world::settle::{next_harmless, settle, settled};
 use models::{Kafka, World};
 use sim_core::{Action, Scratch};
 

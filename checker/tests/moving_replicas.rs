@@ -2,15 +2,15 @@
 
 use checker::properties::{LIVENESS, REGISTERED};
 use models::config::{Config, Creation, PartitionConfig};
-use models::message::{Code, Command};
+use models::message::Command;
 use models::metadata::PartitionState;
 use models::rules::{Features, ReassignmentCompletion};
-use models::settle::{settle, settled};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition, TopicIndex};
+use models::terms::{Code, Event};
+use models::world::settle::{settle, settled};
 use models::{World, fact::Fact};
 use sim_core::{Action, Chooser, Op, Scratch};
 

@@ -5,15 +5,15 @@ use std::path::Path;
 use models::Kafka;
 use models::config::{
     Balance, BrokerConfig, ClientConfig, ClientKind, Config, ConsumerConfig, Flush, MessageFormat, PartitionConfig,
-    ProducerConfig, Reset, TimeModel, Times, TopicConfig, TopicSettings, UncleanElection, Wants,
+    ProducerConfig, Reset, TimeModel, Times, TopicConfig, Wants,
 };
-use models::message::{Acks, Command, Election, Lane};
+use models::message::Command;
 use models::rules::{PRESETS, preset};
-use models::settle::{next_harmless, settled};
 use models::state::slots::Slot;
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
+use models::terms::{Acks, Election, Event, Lane, Timer, TopicSettings, UncleanElection};
+use models::world::settle::{next_harmless, settled};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Purpose, Scratch, Seeded, Stream};
 use sim_explain::causality::{
@@ -38,7 +38,7 @@ fn cluster(rules: &str) -> Config {
     Config {
         rack_members: Default::default(),
         placement_order: Default::default(),
-        control: models::config::Control::Kraft,
+        control: models::terms::Control::Kraft,
         pace: TimeModel::Free,
         brokers: ids.clone().map(|id| BrokerConfig { id, features }).collect(),
         racks: Default::default(),

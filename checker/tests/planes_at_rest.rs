@@ -4,11 +4,13 @@ use std::ops::ControlFlow;
 
 use checker::explore::{OnViolation, Plan, SamplerKind, explore};
 use checker::properties::LIVENESS;
-use models::config::{Config, Control};
+use models::config::Config;
+use models::config::roster::Roster;
 use models::consensus::net::{self, Layer};
-use models::consensus::{raft, zab};
-use models::control::kraft::quorum::Roster;
+use models::consensus::raft::rules::Rules;
+use models::consensus::zab;
 use models::rules::{Features, HwRecheck, Switch};
+use models::terms::Control;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ControllerId};
 
@@ -71,7 +73,7 @@ fn with_quorum(controllers: [u32; 3]) -> Config {
     config.quorum = Some(Roster::new(
         &controllers.map(ControllerId),
         &brokers,
-        raft::Rules::LISTED_VOTERS,
+        Rules::LISTED_VOTERS,
     ));
     config
 }

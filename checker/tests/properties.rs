@@ -1,19 +1,18 @@
 //! Each property fails where it must, and holds in similar situations.
 
 use checker::properties::{ALL, Entry, LIVENESS, PROPERTIES, STEP, find, shared};
-use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, UncleanElection, Wants};
-use models::decisions::partition_change::Choice;
+use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, Wants};
 use models::fact::{Fact, Moved, Stored};
-use models::message::{Acks, Command};
+use models::message::Command;
 use models::rules::{Features, RedirectTo, Switch};
-use models::settle::{next_harmless, settle, settled};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{
     BrokerEpoch, BrokerId, Brokers, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId, TopicId, TopicIndex,
 };
+use models::terms::{Acks, Choice, Event, UncleanElection};
+use models::world::settle::{next_harmless, settle, settled};
 use models::{Kafka, World};
 use sim_core::{Action, Failure, Model, Op, Scratch};
 
@@ -757,7 +756,7 @@ fn no_acked_loss_fails_also_where_nothing_was_promised() {
         base: Offset(0),
         records: [RecordId(7)].into_iter().collect(),
     };
-    let by_one = Bench(models::settle::settled(&config))
+    let by_one = Bench(models::world::settle::settled(&config))
         .told(PRODUCER, alone)
         .told(Node::Controller, decided(3, 1, &[3], Choice::Clean));
     assert_eq!(by_one.judge("no-committed-loss"), Ok(()));
@@ -768,7 +767,7 @@ fn no_acked_loss_fails_also_where_nothing_was_promised() {
 #[test]
 fn isr_active_fails_for_a_fenced_member_of_a_partition_that_has_a_leader() {
     let config = config();
-    let settled = Bench(models::settle::settled(&config));
+    let settled = Bench(models::world::settle::settled(&config));
     assert_eq!(settled.judge("isr-active"), Ok(()));
     let standing = |id: u32, state| {
         move |value: &mut Value| {

@@ -4,9 +4,10 @@ use std::ops::ControlFlow;
 
 use checker::explore::{OnViolation, Plan, SamplerKind, explore};
 use checker::properties::{LIVENESS, REGISTERED, STEP};
-use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Control, Reset, Wants};
+use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Reset, Wants};
 use models::message::Command;
 use models::rules::{Features, FollowerEnds, HwRecheck, Switch};
+use models::terms::Control;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{Offset, Partition};
 

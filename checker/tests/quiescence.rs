@@ -2,12 +2,13 @@
 
 use checker::properties::LIVENESS;
 use checker::quiescence::{Alone, Ending, Order, let_alone};
-use models::config::{ClientKind, Config, Control};
+use models::config::{ClientKind, Config};
 use models::message::Command;
 use models::rules::{Features, LongerFollower, Switch, preset};
-use models::settle::settled;
+use models::terms::Control;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Partition};
+use models::world::settle::settled;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Purpose, Scratch, Seeded, Stream};

@@ -3,7 +3,8 @@
 use std::ops::ControlFlow;
 
 use models::consensus::net::{Faults, Kind, Layer};
-use models::consensus::raft::{Config, Flushing, Rules};
+use models::consensus::raft::rules::Rules;
+use models::consensus::raft::{Config, Flushing};
 use models::consensus::zab;
 use sim_search::engine::{BfsOptions, SearchVerdict};
 use sim_specs::quorum::rule_tests::{self, RuleTest};

@@ -2,21 +2,20 @@
 //! depends on.
 
 use checker::properties::REGISTERED;
-use models::config::{Config, Control};
-use models::consensus::net::{Epoch, NodeId, NodeSet};
-use models::consensus::raft::Rules;
-use models::consensus::raft::log::Content;
+use models::config::Config;
+use models::config::roster::Roster;
 use models::consensus::raft::member::Role;
-use models::consensus::raft::rules::PreVote;
-use models::control::kraft::quorum::{Committed, RaftManager, Roster};
-use models::message::{Command, Lane};
+use models::consensus::raft::rules::{PreVote, Rules};
+use models::message::Command;
+use models::message::raft::Content;
 use models::rules::{Features, Switch};
-use models::settle::{settle, settled};
+use models::state::raft_host::{Committed, RaftManager};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
-use models::terms::actions::Timer;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ClientId, ControllerId, Node, Partition, TopicIndex};
+use models::terms::members::{Epoch, NodeId, NodeSet};
+use models::terms::{Control, Event, Lane, Timer};
+use models::world::settle::{settle, settled};
 use models::{Kafka, World};
 use sim_core::{Action, Failure, Recorded, Scratch};
 
@@ -213,7 +212,7 @@ fn needs(property: &str, switch: &str, script: fn(&Config) -> World<'_>) {
 /// Writes a metadata record on controller 1, which is active.
 fn writes(run: &mut Script<'_>) {
     let topic = run.world.config().topics[0].settings;
-    let settings = models::config::TopicSettings { min_isr: 3, ..topic };
+    let settings = models::terms::TopicSettings { min_isr: 3, ..topic };
     let command = Command::AlterTopic(TopicIndex(0), settings);
     run.does(&Action::Command(Node::Controller, command), &[]);
 }
@@ -249,7 +248,7 @@ fn comes_back_with_what_nobody_got(config: &Config) -> World<'_> {
     writes(&mut run);
     run.does(&Action::Environment(Event::Kill(BrokerId(1))), &[]);
     run.does(&Action::Fire(Node::Voter(ControllerId(2)), Timer::Election(0)), &[]);
-    models::settle::settle(&mut run.world, &mut run.scratch);
+    models::world::settle::settle(&mut run.world, &mut run.scratch);
     run.does(&Action::Environment(Event::Start(BrokerId(1))), &[]);
     // It looks up the leader, and fetches until it has all entries.
     for _ in 0..4 {

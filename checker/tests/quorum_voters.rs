@@ -4,16 +4,18 @@ use std::ops::ControlFlow;
 
 use checker::explore::{OnViolation, Plan, SamplerKind, explore};
 use checker::properties::REGISTERED;
-use models::config::{Config, Control};
-use models::consensus::net::NodeId;
-use models::consensus::raft::Rules;
-use models::control::kraft::quorum::{RaftManager, Roster};
-use models::message::{Code, Command};
+use models::config::Config;
+use models::config::roster::Roster;
+use models::consensus::raft::rules::Rules;
+use models::message::Command;
 use models::rules::Features;
-use models::settle::{settle, settled};
+use models::state::raft_host::RaftManager;
 use models::state::slots::{Slot, Value};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ControllerId, Node, TopicIndex};
+use models::terms::members::NodeId;
+use models::terms::{Code, Control};
+use models::world::settle::{settle, settled};
 use models::{Kafka, World};
 use sim_core::{Action, Op, Scratch};
 

@@ -12,9 +12,9 @@ use checker::watch::{Checked, Watch};
 use models::Kafka;
 use models::config::{Config, PartitionConfig};
 use models::rules::{Features, Switch};
-use models::settle::settled;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, TopicIndex};
+use models::world::settle::settled;
 use sim_core::trace::perform;
 use sim_core::{Action, Candidate, Registered, Sampler, Scratch, Stream};
 

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 use proptest::prelude::*;
-use sim_search::search::{Extent, NO_DEADLOCK, Progress, Traces, Unfinished, Why};
-use sim_search::{Findings, Report, Search, Steps, System, Verdict};
+use sim_search::search::{Extent, NO_DEADLOCK, Progress, Report, Search, Traces, Unfinished, Verdict, Why};
+use sim_search::{Findings, Steps, System};
 
 /// A graph with numbers as states. Each step is named after its target.
 #[derive(Clone, Debug, Default)]

@@ -1,11 +1,11 @@
 //! State that a broker finds on its disk when it starts. Each rule about it is tested off, with a failure, and on.
 
 use models::config::{Config, MessageFormat};
-use models::message::{Command, Election};
+use models::message::Command;
 use models::rules::{Features, LongerFollower, Switch, Truncation};
-use models::terms::actions::Event;
 use models::terms::faults::Faults;
 use models::terms::ids::{BrokerId, Node, Offset};
+use models::terms::{Election, Event};
 use sim_core::Action;
 
 use crate::manual_run::{P, Run};

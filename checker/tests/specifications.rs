@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 use std::str::FromStr;
 
-use sim_search::{Search, Steps, System, Verdict};
+use sim_search::search::{Search, Verdict};
+use sim_search::{Steps, System};
 use sim_specs::replication::{self, Replication, Variant};
 use sim_specs::two_phase_commit::TwoPhaseCommit;
 use sim_specs::{Specification, Symmetry, isr_negotiation, run_spec, run_spec_watched};

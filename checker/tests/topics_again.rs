@@ -3,14 +3,14 @@
 use checker::properties::{LIVENESS, REGISTERED};
 use models::World;
 use models::config::Config;
-use models::message::{Command, Lane};
+use models::message::Command;
 use models::rules::{Features, StrayCleanup, TopicIdentity};
-use models::settle::{settle, settled};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, PartitionEpoch, RecordId, TopicId, TopicIndex};
+use models::terms::{Event, Lane, Timer};
+use models::world::settle::{settle, settled};
 use sim_core::{Action, Failure, Scratch};
 
 const P: Partition = Partition(0);
@@ -126,6 +126,6 @@ fn a_late_proposal_of_a_deleted_topic_changes_nothing_in_the_next() {
         world.apply_default(&offer, &mut Scratch::default());
     }
     settle(&mut world, &mut Scratch::default());
-    let state = models::authority(&world).partition(P).expect("it exists again");
+    let state = models::world::authority(&world).partition(P).expect("it exists again");
     assert_eq!((state.isr.len(), state.partition_epoch), (3, PartitionEpoch(0)));
 }

@@ -1,7 +1,7 @@
 //! Tests the template for new users: every search and the sampling find its planted bug, and no other.
 
 use checker::sample::system::Sampling;
-use sim_search::{Search, Verdict};
+use sim_search::search::{Search, Verdict};
 
 #[path = "../examples/primary_backup.rs"]
 mod primary_backup;

@@ -2,20 +2,21 @@
 //! epochs.
 
 use checker::properties::LIVENESS;
-use models::config::{ClientKind, Config, Control, PartitionConfig};
+use models::config::{ClientKind, Config, PartitionConfig};
 use models::fact::Fact;
 use models::message::zk_control::Fate;
-use models::message::{Code, Command, Election, Lane, Msg};
+use models::message::{Command, Msg};
 use models::metadata::PartitionState;
-use models::replication::Role;
 use models::rules::{Features, ReassignmentIsr, Switch};
-use models::settle::{next_harmless, settle, settled};
 use models::state::log::Log;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition, RecordId, TopicId, TopicIndex};
-use models::{Kafka, World, authority};
+use models::terms::{Code, Control, Election, Event, Lane, Timer};
+use models::world::authority;
+use models::world::settle::{next_harmless, settle, settled};
+use models::{Kafka, World};
 use sim_core::{Action, Op, Scratch};
 
 const P: Partition = Partition(0);

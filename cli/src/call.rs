@@ -1,9 +1,10 @@
 //! The output and the settings that each command gets.
 
+use scenarios::diagnosis::answer::Exit;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::text::Text;
 
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::output::{Format, Output};
 use crate::report::{self, Report};
 use crate::saving;

@@ -5,13 +5,14 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use autopsy::world::{Moment, table};
 use autopsy::{Answer, Error, History, Options, Verdict};
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
 use sim_live::Gap;
 use sim_text::input::quote::quoted;
 
 use crate::args::{PlanVerb, Verb};
 use crate::call::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::output::Output;
 use crate::report::{Report, each};
 use crate::settings::Settings;

@@ -1,7 +1,6 @@
 //! Defines the errors that end a command without an answer.
 
-pub use scenarios::diagnosis::answer::Exit;
-pub use sim_text::input::diagnostic::reason;
+use scenarios::diagnosis::answer::Exit;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, Severity, SourceLine};
 use sim_text::input::spelling::{Listing, did_you_mean, unknown_name};
 

@@ -2,7 +2,7 @@
 
 use sim_advisor::import::Form;
 use sim_text::input::diagnostic::Kind;
-use sim_text::input::outer_fields;
+use sim_text::input::outline::outer_fields;
 use sim_text::input::quote::quoted;
 use sim_tools::tools::pasted;
 
@@ -85,7 +85,7 @@ impl File {
         if sim_steps::Steps::is_one("", text) {
             return Some(File::Steps);
         }
-        if real::confirm::Plan::is_one(text) {
+        if real::confirm::plan::Plan::is_one(text) {
             return Some(File::Procedure);
         }
         let lines = || text.lines().take(LINES);

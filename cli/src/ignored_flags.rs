@@ -1,6 +1,6 @@
 //! Reports global flags that a command ignores: a warning for `--release` and `--set`, and a hint for `--lang ko`.
 
-use scenarios::bugs::releases::plane;
+use models::rules::plane;
 
 use crate::args::{Lang, ListKind, Verb};
 use crate::call::Call;

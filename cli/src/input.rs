@@ -6,8 +6,8 @@ use std::path::Path;
 use autopsy::world::Moment;
 use checker::properties::applies::{Need, not_applicable};
 use models::config::TimeModel;
+use models::rules::plane as plane_of;
 use real::servers::saved::{self, SavedStorms};
-use scenarios::bugs::releases::plane as plane_of;
 use scenarios::builtin::{self, Builtin};
 use sim_advisor::import::{DescribedFeatures, Files, ImportResult};
 use sim_cluster::compare::Plane;
@@ -18,14 +18,13 @@ use sim_formats::scenario::schema::{Control, Expectation, Scenario};
 use sim_formats::scenario::validate::needed_plane;
 use sim_formats::scenario::{load, ron_options};
 use sim_text::encoding;
-use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_text::input::diagnostic::{Diagnostic, Kind, Severity, reason};
 use sim_text::input::messages::{CLIENT_WITH_TIME, HELP_CLIENT_WITH_TIME};
 use sim_text::input::quote::quoted;
 use sim_text::input::text::Text;
 
 use crate::call::Call;
 use crate::exit::{CallError, not_found, refuse_any};
-pub use crate::exit::{known, reason};
 use crate::file_kind::{self, File};
 use crate::process::output::Output;
 use crate::settings::Settings;
@@ -321,7 +320,7 @@ pub fn script_for_servers(given: &str, text: &str) -> Option<Scenario> {
 
 /// Reads the storms that a search on whole servers has saved. Returns `None` for another kind of file.
 pub fn storms(given: &str, text: &str) -> Option<Result<SavedStorms, CallError>> {
-    let fields = sim_text::input::outer_fields(text);
+    let fields = sim_text::input::outline::outer_fields(text);
     let is_saved = fields.starts_with(&["workload"]) || fields.contains(&"workload") && fields.contains(&"scenario");
     is_saved.then(|| read_storms(given, text))
 }

@@ -54,10 +54,11 @@ use std::process::ExitCode;
 use std::time::Instant;
 
 use clap::error::ErrorKind;
+use scenarios::diagnosis::answer::Exit;
 
 use args::help::Extent;
 use args::{Cli, Verb};
-use exit::{CallError, CommandResult, Exit};
+use exit::{CallError, CommandResult};
 use process::output::{Characters, ColorMode, Format, Output, Verbosity};
 use process::{crash, interrupt, program_name};
 use settings::{Settings, Timing};

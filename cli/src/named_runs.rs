@@ -23,7 +23,7 @@ pub fn embedded(given: &str) -> Option<&'static str> {
 /// Returns the regression trace of a bug. Real Kafka follows this trace, because it needs only the steps up to the first violation.
 pub fn regression(given: &str) -> Option<&'static str> {
     let name = bug(given).map_or(given, |record| record.name);
-    let confirmed = real::confirm::findings().filter(|(_, text)| !real::confirm::Plan::is_one(text));
+    let confirmed = real::confirm::findings().filter(|(_, text)| !real::confirm::plan::Plan::is_one(text));
     let (_, text) = builtin::traces().chain(confirmed).find(|(other, _)| *other == name)?;
     (!Path::new(given).is_file()).then_some(text)
 }

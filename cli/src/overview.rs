@@ -1,7 +1,8 @@
 //! Completes the help of `sim` with the exit codes, and fits it to the terminal.
 
+use scenarios::diagnosis::answer::Exit;
+
 use crate::args::help::{self, Extent};
-use crate::exit::Exit;
 use crate::process::output;
 
 /// Width of help texts in pipes and files.

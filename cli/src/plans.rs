@@ -4,8 +4,9 @@ use std::path::Path;
 
 use checker::explore::explore_from;
 use checker::shrink::Shrinker;
-use models::settle::settled;
-use real::confirm::{Obstacle, Plan, findings, limits};
+use models::world::settle::settled;
+use real::confirm::plan::Plan;
+use real::confirm::{Obstacle, findings, limits};
 use sim_formats::trace::TraceFile;
 use sim_steps::Steps;
 use sim_text::input::diagnostic::{Diagnostic, Kind};

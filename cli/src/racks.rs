@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use scenarios::diagnosis::kinds::has_rack_faults;
-use sim_formats::scenario::schema::{Client, NodeId, Scenario, Topic};
+use sim_formats::scenario::schema::{Client, Scenario, Topic};
+use sim_tools::ids::NodeId;
 
 use crate::args::RackWord;
 use crate::exit::CallError;

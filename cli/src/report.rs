@@ -1,9 +1,8 @@
 //! The answer of a command: one type that has its text and its JSON.
 
-use scenarios::diagnosis::answer::Verdict;
+use scenarios::diagnosis::answer::{Exit, Verdict};
 use serde_json::{Map, Value, json};
 
-use crate::exit::Exit;
 use crate::process::output::{Format, Output};
 
 /// The answer of a command.

@@ -6,10 +6,11 @@
 use std::fs;
 use std::path::Path;
 
-use sim_text::input::diagnostic::Diagnostic;
+use scenarios::diagnosis::answer::Exit;
+use sim_text::input::diagnostic::{Diagnostic, reason};
 use sim_text::whole_file;
 
-use crate::exit::{CallError, Exit, reason};
+use crate::exit::CallError;
 
 /// Maximum number of files with the same name in a folder.
 const SAME_NAME_MAX: usize = 999;

@@ -5,15 +5,15 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use checker::exact::ExactProgress;
-use scenarios::ask::Host;
-use scenarios::ask::host::{Progress, Stop};
+use scenarios::ask::{Host, Progress, Stop};
 use scenarios::diagnosis::answer::Outcome;
+use sim_core::words::{counted, grouped};
 
 use crate::answers::search_report::progress_line;
 use crate::call::Call;
 use crate::process::interrupt;
 use crate::process::memory::MemoryLimit;
-use crate::process::output::{Output, counted, grouped};
+use crate::process::output::Output;
 use crate::process::progress::Progress as ProgressBar;
 use crate::settings::Settings;
 use crate::traces;

@@ -12,11 +12,11 @@ use sim_formats::preset::of_release;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::ron_options;
 use sim_text::encoding;
-use sim_text::input::diagnostic::{Diagnostic, Kind, Place};
+use sim_text::input::diagnostic::{Diagnostic, Kind, Place, reason};
 use sim_text::renamed::{current_name, released_name};
 
 use crate::args::{Global, Lang, Reduce, parse};
-use crate::exit::{CallError, known, reason};
+use crate::exit::{CallError, known};
 use crate::process::output::{Characters, ColorMode, Format, Verbosity};
 
 /// Name of the settings file.

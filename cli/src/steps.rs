@@ -7,6 +7,7 @@ use scenarios::builtin;
 use scenarios::diagnosis::gaps::{self, Gap};
 use scenarios::diagnosis::known;
 use sim_cluster::compare::under_preset;
+use sim_core::words::counted;
 use sim_formats::fixes::LaterRules;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::validate::needed_plane;
@@ -18,7 +19,7 @@ use sim_text::input::quote::quoted;
 use crate::args::Run;
 use crate::exit::CallError;
 use crate::process::crash;
-use crate::process::output::{Output, counted};
+use crate::process::output::Output;
 use crate::settings::Settings;
 use crate::{input, named_runs};
 

@@ -4,7 +4,7 @@ use checker::properties::applies::Need;
 use models::config::TimeModel;
 use models::rules::Truncation;
 use models::terms::faults::Fault;
-use scenarios::ask::question;
+use scenarios::ask;
 use scenarios::bugs::embedded_bug;
 use scenarios::bugs::small::SmallWorld;
 use sim_formats::build::{meets_need, names};
@@ -156,5 +156,5 @@ pub fn expect_on_tour(scenario: &mut Scenario, faults: &[String]) {
 
 /// Refuses fields of a scenario that a search would ignore.
 pub fn refuse_ignored_fields(scenario: &Scenario, given: &str) -> Result<(), CallError> {
-    question::refuse_ignored_fields(scenario, given).map_err(|problem| input::with_position(*problem, given))
+    ask::refuse_ignored_fields(scenario, given).map_err(|problem| input::with_position(*problem, given))
 }

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use checker::explore::Found;
 use models::config::TimeModel;
+use models::rules::plane;
 use scenarios::bugs::record::Record;
-use scenarios::bugs::releases::plane;
 use scenarios::builtin;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::trace::{Run, TraceFile};
@@ -18,10 +18,9 @@ use wire::Session;
 use crate::call::Call;
 use crate::exit::CallError;
 use crate::file_kind::{self, File};
-use crate::named_runs;
-pub use crate::named_runs::embedded;
+use crate::named_runs::embedded;
 use crate::settings::Source;
-use crate::{input, overrides, saving, steps};
+use crate::{input, named_runs, overrides, saving, steps};
 
 /// Maximum size of a trace file in bytes.
 pub const BYTES_MAX: u64 = 64 << 20;

@@ -7,7 +7,6 @@ use scenarios::bugs::trial::{Reduction, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
 
 use crate::exit::CallError;
-use crate::input;
 use crate::settings::{Settings, Source};
 
 /// Returns the default limits of a trial.
@@ -48,7 +47,7 @@ pub fn select_bugs<'c>(
         .map(|name| catalogue.find(name).map_or(name, |bug| &bug.name).as_str())
         .collect();
     for name in &names {
-        input::known("bug", "bugs", name, &known)?;
+        crate::exit::known("bug", "bugs", name, &known)?;
     }
     let layer = word.map(layer).transpose()?;
     let named = |bug: &&Bug| names.is_empty() || names.contains(&bug.name.as_str());

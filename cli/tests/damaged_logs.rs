@@ -1,6 +1,6 @@
 //! Tests what consumers and tools make of a replica with damaged files.
 
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::disks::{Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, Position, TextFault};
 use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_cluster::{Cluster, Entry};

@@ -1,10 +1,11 @@
 //! The rules for the exit code of each kind of answer, as one table. Scripts rely on each cell.
 
 use checker::losses::Premise;
+use checker::properties::Harm;
 use real::servers::answer::{Criteria, summary};
 use real::servers::{Journal, Played};
 use scenarios::diagnosis::answer::{
-    Answer, Cause, Claim, Doubt, Expected, Extent, Harm, Origin, Outcome, SearchEnd, SearchGoal, Violation,
+    Answer, Cause, Claim, Doubt, Expected, Extent, Origin, Outcome, SearchEnd, SearchGoal, Violation,
 };
 use scenarios::diagnosis::known::{self, Known};
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::Stdio;
 
-use sim_tools::tools::BrokerId;
+use models::terms::ids::BrokerId;
 use sim_tools::tools::pasted::{ElrColumns, Fault, parse, parse_with_coverage};
 
 use crate::folder::{Folder, ran};

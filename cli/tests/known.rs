@@ -326,7 +326,7 @@ fn a_loss_without_elr_keeps_its_name_if_elr_is_turned_on_too_late() {
         scenario: trace.scenario,
     };
     assert_eq!(
-        scenarios::diagnosis::known::identify(&case).unwrap().name,
+        scenarios::diagnosis::attribution::identify(&case).unwrap().name,
         "without-elr"
     );
 }

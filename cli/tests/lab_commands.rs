@@ -2,7 +2,8 @@
 
 use std::fs::File;
 
-use scenarios::lab::{ALL, LabFiles, Plays, See, Style, cells, find};
+use scenarios::lab::{ALL, LabFiles, Plays, See, find};
+use sim_tools::tools::pasted::named_cells::{Style, cells};
 
 use crate::folder::{Folder, ran, words};
 use crate::sample::sample;

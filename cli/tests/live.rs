@@ -1,7 +1,8 @@
 //! Tests `--bootstrap-server` against the simulator's own Kafka server.
 
 use serde_json::{Value, json};
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_tools::ids::NodeId;
 use wire::{Cluster, Options};
 
 use crate::folder::Folder;

@@ -1,7 +1,7 @@
 //! Tests that `explore` and `check` say what can happen to a record and why, and that a known cause hides no other one.
 
+use checker::properties::Harm;
 use proptest::prelude::*;
-use scenarios::diagnosis::answer::Harm;
 use scenarios::diagnosis::case::{Case, checking};
 use scenarios::diagnosis::judge::Judge;
 use scenarios::diagnosis::remaining::Remaining;
@@ -12,8 +12,9 @@ use sim_cluster::compare::{Plane, under_preset};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::ron_options;
-use sim_formats::scenario::schema::{Acks, Expectation, NodeId, Scenario};
+use sim_formats::scenario::schema::{Acks, Expectation, Scenario};
 use sim_formats::trace::TraceFile;
+use sim_tools::ids::NodeId;
 
 use crate::folder::{Folder, root};
 use crate::known::answer;

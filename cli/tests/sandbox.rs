@@ -6,10 +6,11 @@ use std::process::Command;
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{Rng, SeedableRng};
 use sim_formats::scenario::schema::{Control, Scenario};
+use sim_shell::notes::commands;
 use sim_shell::terminal::{Pause, Terminal};
-use sim_shell::{Machine, Shell, ShellOutput, commands};
+use sim_shell::{Machine, Shell, ShellOutput};
 use sim_tools::ids::NodeId;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use crate::folder::{Folder, Ran, ran};
 use crate::needs::{SHELL, has, has_shell};

@@ -390,7 +390,7 @@ fn plan(path: &Path) -> Vec<String> {
         return counts([("commands", plan.into_iter().count())]);
     }
 
-    let plan = real::confirm::Plan::parse(&text(path)).unwrap();
+    let plan = real::confirm::plan::Plan::parse(&text(path)).unwrap();
     let acts = plan.steps.iter().map(|step| step.acts.len()).sum();
     let mut facts = counts([("steps", plan.steps.len()), ("acts", acts)]);
     facts.push(format!("symptom {:?}", plan.symptom));

@@ -1,6 +1,6 @@
 //! Tests that a file from a ticket chooses no code, and makes `sim` quote no other file. No test starts Java.
 
-use real::confirm::Plan;
+use real::confirm::plan::Plan;
 use real::record::repeat::obstacle;
 use sim_classes::setup::Setup;
 use sim_formats::recording::Recording;

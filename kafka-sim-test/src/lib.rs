@@ -47,12 +47,14 @@ pub use survivable::survivable_scripts;
 
 /// The items of this crate, and the prelude of proptest.
 pub mod prelude {
-    pub use models::message::Acks;
+    pub use models::terms::Acks;
     pub use proptest::prelude::*;
     pub use proptest::test_runner::RngSeed;
 
     #[cfg(feature = "live")]
     pub use crate::Live;
-    pub use crate::{Action, Cause, Change, Model, Moment, Operation, Outcome, Role, Script, TOPIC};
-    pub use crate::{actions, lossy_actions, lossy_scripts, scripts, scripts_of, survivable_scripts};
+    pub use crate::{
+        Action, Cause, Change, Model, Moment, Operation, Outcome, Role, Script, TOPIC, actions, lossy_actions,
+        lossy_scripts, scripts, scripts_of, survivable_scripts,
+    };
 }

@@ -2,9 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use models::broker::{Life, Stage};
 use models::config::sender::Settings;
-use models::message::Acks;
+use models::state::broker::{Life, Stage};
+use models::terms::Acks;
 use models::terms::ids::BrokerId;
 use proptest::test_runner::{TestCaseError, TestCaseResult};
 use scenarios::diagnosis::answer::{self, timed};
@@ -257,7 +257,7 @@ impl Driver for ModelDriver<'_> {
     fn snapshot(&self) -> Result<Snapshot, String> {
         let world = self.cluster.world();
         let name = format!("{}-0", self.topic);
-        let mut partitions = models::authority(world).partitions();
+        let mut partitions = models::world::authority(world).partitions();
         let found = partitions.find(|(partition, _)| world.config().partition_name(*partition) == name);
         let (partition, metadata) = found.ok_or_else(|| format!("the cluster has no partition {name}"))?;
         let mut replicas: Vec<u32> = metadata.replicas.iter().map(|id| id.0).collect();

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use checker::properties::Harm;
 use proptest::test_runner::TestCaseError;
-use scenarios::diagnosis::answer::{self, Harm, timed};
+use scenarios::diagnosis::answer::{self, timed};
 use sim_cluster::losses::Loss;
 
 use crate::player::Played;

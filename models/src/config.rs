@@ -20,17 +20,14 @@ use crate::Kafka;
 use crate::consensus::zab;
 use crate::message::Command;
 use crate::rules::{Exercised, Features, Reads, RecoveryStrategy, Rules, Switch};
+use crate::terms::faults::{Fault, Faults};
+use crate::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition, ServerId, TopicIndex};
 use crate::terms::tiered::TierSettings;
-use crate::terms::{
-    Acks, BrokerId, Brokers, ClientId, Code, End, Fault, Faults, Node, Partition, ServerId, TopicIndex,
-};
-
-pub use coordination::Coordination;
+use crate::terms::{Acks, Code, Control, End, TopicSettings, UncleanElection};
+use coordination::Coordination;
 pub use releases::Releases;
-pub use roster::Roster;
-pub use sender::SenderConfig;
-
-pub use crate::terms::{Control, TopicSettings, UncleanElection};
+use roster::Roster;
+use sender::SenderConfig;
 
 /// The topic with the states of all transactions.
 pub const TRANSACTION_STATE: &str = "__transaction_state";
@@ -474,7 +471,7 @@ impl Config {
     /// ```
     /// use models::config::Config;
     /// use models::rules::Features;
-    /// use models::settle::settled;
+    /// use models::world::settle::settled;
     ///
     /// let config = Config::small(Features::KRAFT_4_3, 3, 1);
     /// assert!(settled(&config).slots().len() > 20);

@@ -9,11 +9,12 @@ use sim_core::SmallVec;
 
 use crate::metadata::{LogRecord, UpgradeFact};
 use crate::terms::disks::DiskEffect;
-use crate::terms::tiered::TierFact;
-use crate::terms::{
-    Acks, BrokerEpoch, BrokerId, Brokers, Choice, Code, ControllerEpoch, GroupIndex, LeaderEpoch, Listed, Offset,
-    Partition, RecordId, Records, TopicId,
+use crate::terms::ids::{
+    BrokerEpoch, BrokerId, Brokers, ControllerEpoch, GroupIndex, LeaderEpoch, Listed, Offset, Partition, RecordId,
+    TopicId,
 };
+use crate::terms::tiered::TierFact;
+use crate::terms::{Acks, Choice, Code, Records};
 
 /// A record in a log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

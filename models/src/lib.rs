@@ -54,4 +54,3 @@ mod upgrade;
 pub mod world;
 
 pub use kafka::{Context, Kafka, Stage, World};
-pub use world::{authority, authority_of, authority_slot, latency, settle};

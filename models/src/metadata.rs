@@ -12,14 +12,14 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
-use crate::terms::{
+use crate::terms::TopicSettings;
+use crate::terms::ids::{
     BrokerEpoch, BrokerId, Brokers, Directory, LeaderEpoch, Listed, Partition, PartitionEpoch, TopicId, TopicIndex,
-    TopicSettings,
 };
-use rare::Rare;
-use rows::Rows;
 
 pub use directories::{BrokerDirectories, DirectoryIds, DirectoryRecord};
+use rare::Rare;
+use rows::Rows;
 pub use upgrade_fact::UpgradeFact;
 pub use versions::{UpgradeRecord, Versions};
 

@@ -1,13 +1,14 @@
 //! Before KIP-497, the controller elects from the ISR in ZooKeeper, although no notification has updated its cache.
 
-use models::config::{Config, Control, PartitionConfig};
-use models::message::{Command, Election};
+use models::config::{Config, PartitionConfig};
+use models::message::Command;
 use models::rules::Features;
-use models::settle::settled;
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Node, Partition, TopicIndex};
-use models::{Kafka, World, authority};
+use models::terms::{Control, Election, Event, Timer};
+use models::world::authority;
+use models::world::settle::settled;
+use models::{Kafka, World};
 use sim_core::{Action, Enabled, Scratch};
 
 /// Performs an action with its consequences, but without ISR notifications and second attempts of a shutdown.

@@ -1,11 +1,12 @@
 //! Tests of operator commands, with both control planes.
 
-use models::authority;
-use models::config::{Config, Control, TopicSettings};
+use models::config::Config;
 use models::message::Command;
 use models::rules::Features;
-use models::settle::{settle, settled};
 use models::terms::ids::{Node, TopicIndex};
+use models::terms::{Control, TopicSettings};
+use models::world::authority;
+use models::world::settle::{settle, settled};
 use sim_core::{Action, Scratch};
 
 #[test]

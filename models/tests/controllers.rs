@@ -1,17 +1,19 @@
 //! Tests of a KRaft quorum inside a cluster: elections, commits, and dropped uncommitted records.
 
-use models::config::{Config, Control, TimeModel, TopicSettings};
-use models::consensus::net::NodeId;
-use models::consensus::raft::Rules;
-use models::control::kraft::quorum::{QuorumController, RaftManager, Roster};
-use models::message::{Command, Lane};
+use models::World;
+use models::config::roster::Roster;
+use models::config::{Config, TimeModel};
+use models::consensus::raft::rules::Rules;
+use models::message::Command;
 use models::rules::Features;
-use models::settle::{next_harmless, settle, settled};
+use models::state::raft_host::{QuorumController, RaftManager};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ControllerId, Node, Offset, Partition, TopicIndex};
-use models::{World, authority};
+use models::terms::members::NodeId;
+use models::terms::{Control, Event, Lane, Timer, TopicSettings};
+use models::world::authority;
+use models::world::settle::{next_harmless, settle, settled};
 use sim_core::{Action, Offer, Scratch};
 
 /// Three brokers with these controllers.
@@ -72,7 +74,7 @@ fn another_controller_takes_over_and_fences_a_broker_that_died_with_the_first_on
     let mut config = with_quorum(&[1, 2, 3]);
     config.faults.set(Fault::Kill, sim_core::Budget::Left(1));
     let mut world = settled(&config);
-    assert_eq!(controller(&world, 1).active, Some(models::consensus::net::Epoch(1)));
+    assert_eq!(controller(&world, 1).active, Some(models::terms::members::Epoch(1)));
     let mut scratch = Scratch::default();
     happens(&mut world, &mut scratch, Event::Kill(BrokerId(1)));
     settle(&mut world, &mut scratch);

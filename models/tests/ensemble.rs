@@ -1,19 +1,20 @@
 //! Tests of individually simulated ZooKeeper servers: they decide as the ideal server does, with any of them as the
 //! leader.
 
-use models::config::{Config, Control, TimeModel};
+use models::config::{Config, TimeModel};
 use models::consensus::net::Layer;
 use models::consensus::{net, zab};
-use models::control::zookeeper::ZooKeeper;
-use models::control::zookeeper::ensemble::ZkServer;
 use models::message::Command;
 use models::rules::Features;
-use models::settle::{settle, settled};
+use models::state::ensemble::ZkServer;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
+use models::state::zookeeper::ZooKeeper;
 use models::terms::faults::Faults;
 use models::terms::ids::{BrokerId, Node, Partition, ServerId, TopicIndex};
-use models::{Kafka, World, authority, latency};
+use models::terms::{Control, Event};
+use models::world::settle::{settle, settled};
+use models::world::{authority, latency};
+use models::{Kafka, World};
 use sim_core::{Action, Harmless, Scratch, Span, Timed};
 
 /// Three brokers and three ZooKeeper servers, which are simulated individually or as one ideal server.

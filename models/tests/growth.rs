@@ -1,18 +1,20 @@
 //! Tests that a world which grows later equals a world with all room from the start, under every control plane and any faults.
 
+use models::config::roster::Roster;
 use models::config::{
-    BrokerConfig, ClientConfig, ClientKind, Config, Control, Creation, PartitionConfig, ProducerConfig, Roster,
-    TimeModel,
+    BrokerConfig, ClientConfig, ClientKind, Config, Creation, PartitionConfig, ProducerConfig, TimeModel,
 };
 use models::consensus::net::Layer;
-use models::consensus::{net, raft, zab};
-use models::message::{Acks, Command, InitialMetadata};
+use models::consensus::raft::rules::Rules;
+use models::consensus::{net, zab};
+use models::message::{Command, InitialMetadata};
 use models::rules::Features;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
 use models::terms::faults::Faults;
 use models::terms::ids::{BrokerId, ClientId, ControllerId, Node, Partition, RecordId, TopicIndex};
-use models::{Kafka, World, authority, latency};
+use models::terms::{Acks, Control, Event};
+use models::world::{authority, latency};
+use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Harmless, Purpose, Scratch, Shared, Span, Stream, Timed};
 
@@ -30,7 +32,7 @@ fn planes() -> Vec<(&'static str, Config)> {
         quorum: Some(Roster::new(
             &controllers.map(ControllerId),
             &[1, 2, 3].map(BrokerId),
-            raft::Rules::NEWEST,
+            Rules::NEWEST,
         )),
         ..timed(Features::KRAFT_4_3, Control::Quorum)
     };

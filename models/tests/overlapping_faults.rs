@@ -1,13 +1,12 @@
 //! Tests of overlapping faults, such as killing a suspended process, or healing a link to a paused one.
 
 use models::config::Config;
-use models::message::Lane;
 use models::rules::Features;
-use models::settle::{settle, settled};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerEpoch, BrokerId, Node, Partition};
+use models::terms::{Event, Lane, Timer};
+use models::world::settle::{settle, settled};
 use models::{Kafka, World};
 use sim_core::{Action, Harmless, Model, Offer, Scratch};
 

@@ -1,14 +1,14 @@
 //! Tests of refused connections without a clock: the client gets the error, tries other brokers, and terminates.
 
-use models::client::{Client, Work};
 use models::config::{ClientKind, Config};
 use models::message::Command;
 use models::rules::Features;
-use models::settle::{settle, settled};
+use models::state::client::{Client, Work};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::faults::Faults;
 use models::terms::ids::{BrokerId, ClientId, Node};
+use models::world::settle::{settle, settled};
 use models::{Kafka, World};
 use sim_core::{Action, Harmless, Scratch};
 

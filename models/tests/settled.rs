@@ -1,10 +1,11 @@
 //! Tests of the settled cluster: every broker is unfenced, and every replica is in sync.
 
-use models::authority;
-use models::config::{Config, Control};
+use models::config::Config;
 use models::rules::PRESETS;
-use models::settle::settled;
+use models::terms::Control;
 use models::terms::ids::{BrokerId, Partition};
+use models::world::authority;
+use models::world::settle::settled;
 
 #[test]
 fn every_preset_settles_with_all_replicas_in_sync() {

@@ -1,10 +1,11 @@
 //! Tests that an action found by its identity equals the offer of its slot.
 
+use models::World;
 use models::config::{Config, TimeModel};
 use models::rules::Features;
-use models::settle::settled;
 use models::terms::faults::Faults;
-use models::{World, latency};
+use models::world::latency;
+use models::world::settle::settled;
 use sim_core::{Harmless, Instant, Span, Timed};
 
 /// Checks that every possible action is found, with the same steps.
@@ -29,7 +30,7 @@ fn every_offer_of_a_cluster_with_a_clock_is_found() {
     (config.pace, config.faults) = (TimeModel::Clock, Faults::unlimited());
     let mut timed = Timed::new(World::new(&config), 0, latency);
     for id in config.broker_ids() {
-        let start = sim_core::Action::Environment(models::terms::actions::Event::Start(id));
+        let start = sim_core::Action::Environment(models::terms::Event::Start(id));
         let offer = timed.world.find(&start).expect("a broker that is down can be started");
         timed.perform(&offer, &mut Harmless);
     }

@@ -1,11 +1,13 @@
 //! Checks the invariants of the specification of KIP-966 that no property has, in random runs with each strategy of unclean recovery.
 
+use models::World;
 use models::config::Config;
 use models::rules::{Features, RecoveryStrategy};
-use models::settle::settled;
-use models::state::{Slot, Value};
-use models::terms::{Fault, Faults, Partition};
-use models::{World, authority};
+use models::state::slots::{Slot, Value};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::Partition;
+use models::world::authority;
+use models::world::settle::settled;
 use sim_core::{Action, Purpose, Recorded, Scratch, Stream};
 
 const PARTITION: Partition = Partition(0);

@@ -1,9 +1,8 @@
 //! The requests of a page and their responses, in JSON.
 
-use scenarios::lab::find;
+use scenarios::lab::{Words, find};
 use serde::{Deserialize, Serialize};
 
-use crate::bugs;
 use crate::excerpts::{self, ExcerptRequest, Excerpts, LabRequest};
 use crate::lesson::{self, Course};
 use crate::paste::paste;
@@ -13,9 +12,9 @@ use crate::remedies::remedies;
 use crate::search::search;
 use crate::session::Session;
 use crate::show::Show;
-use crate::subjects;
 use crate::viewer::Size;
-use crate::words::{Words, say, verbatim};
+use crate::words::{say, verbatim};
+use crate::{bugs, subjects};
 
 /// A request, such as `{"play": SESSION}`.
 #[derive(Deserialize)]

@@ -1,5 +1,6 @@
 //! Answers the viewer's requests: plays a session, a lesson, a lab or a bug with its stream, and returns some of its moments.
 
+use scenarios::lab::Words;
 use serde::{Deserialize, Serialize};
 use sim_cluster::play::{Played, play_recorded};
 use sim_cluster::{AfterViolation, Entry, Intervention};
@@ -11,10 +12,11 @@ use crate::path::lesson_runs;
 use crate::player::Player;
 use crate::run::Run;
 use crate::session::{Session, parse_scenario};
-use crate::viewer::browse::{self, Excerpt, TitledRun};
+use crate::viewer::browse::{self, Excerpt};
+use crate::viewer::film::TitledRun;
 use crate::viewer::footage::{Footage, busiest_partition};
 use crate::viewer::{Size, still};
-use crate::words::{Words, release, verbatim};
+use crate::words::{release, verbatim};
 
 /// The runs to show.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

@@ -1,11 +1,13 @@
 //! The changes in a film as short sentences.
 
+use scenarios::lab::Words;
 use serde::Serialize;
-use sim_cluster::ProcessChange;
 use sim_cluster::timeline::{Election, Link, NodeState, PartitionFilm, PartitionState, Process, Timeline};
+use sim_core::words::plural;
+use sim_tools::command::process::ProcessChange;
 
 use crate::marks::change;
-use crate::words::{Words, brokers, plural, say, subject};
+use crate::words::{brokers, say, subject};
 
 /// A sentence about a moment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use scenarios::lab::{ALL, Claim, Lab, LabError, LabFiles, Level, Passage, Playing, Plays, Question, See, Step};
+use scenarios::lab::{ALL, Claim, Lab, LabError, LabFiles, Level, Passage, Playing, Plays, Question, See, Step, Words};
 use serde::Serialize;
 use sim_core::words::joined;
 use sim_formats::scenario::schema::Scenario;
@@ -10,7 +10,7 @@ use sim_formats::scenario::schema::Scenario;
 use crate::path::script;
 use crate::session::Session;
 use crate::viewer::captions::duration;
-use crate::words::{Words, join, release, say, verbatim};
+use crate::words::{join, release, say, verbatim};
 
 /// A lab with the tables of the model.
 #[derive(Clone, Debug, Serialize)]

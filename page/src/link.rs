@@ -3,11 +3,12 @@
 //! The page adds `rulesRevision` to a session whenever it writes a link or a file. The revision is no field of
 //! [`Session`](crate::Session), because it does not affect the run: each session is played under the rules of this build.
 
+use scenarios::lab::Words;
 use serde_json::Value;
 use sim_formats::trace::RULES_REVISION;
 
 use crate::session::REVISION_OF_ORDER_FLAG;
-use crate::words::{Words, say};
+use crate::words::say;
 
 /// The latest `v` of a link that this build can read. A link without `v` has version 1.
 pub const VERSION: u64 = 1;

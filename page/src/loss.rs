@@ -1,11 +1,13 @@
 //! Describes how records were lost, and what has become of each copy.
 
 use checker::losses::{CopyLossCause, DiskLoss, Exclusion, LostCopy, Reason};
+use scenarios::lab::Words;
 use sim_cluster::losses::{copies_by_fate, copy_clause, words};
 use sim_cluster::timeline::{Election, Gone, LogEnd, PartitionFilm, Process, Timeline, Track};
+use sim_core::words::plural;
 
 use crate::history::{self, Cause};
-use crate::words::{Words, brokers, plural, say, subject};
+use crate::words::{brokers, say, subject};
 
 /// Returns the values of lost records: `c1, c2, c3`.
 pub fn values(gone: &Gone) -> String {

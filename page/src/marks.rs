@@ -1,13 +1,15 @@
 //! The labels of faults and commands on the time axis.
 
 use models::terms::tiered::StoreHealth;
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_cluster::timeline::{Process, Timeline};
 use sim_tools::command::Command;
-use sim_tools::command::process::{LinkChange, Process as Named, ProcessChange, ProcessCommand};
+use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::deployment::Process as Named;
 
 use crate::orders::SEND;
-use crate::words::{Words, join, say, verbatim};
+use crate::words::{join, say, verbatim};
 
 /// The effect of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

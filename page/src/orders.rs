@@ -1,10 +1,10 @@
 //! The producers of the page: those that keep a cluster busy with `a1`, `a2` and `b1`, and those of the button "Write".
 
-use models::message::Acks;
+use models::terms::Acks;
 use models::terms::ids::ClientId;
 use sim_cluster::Cluster;
 use sim_cluster::view::Seen;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 /// The letter of each partition that gets orders.
 const LETTERS: [char; 6] = ['a', 'b', 'c', 'd', 'e', 'f'];

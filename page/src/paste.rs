@@ -1,14 +1,16 @@
 //! Makes a session from pasted text: a table of topics, a scenario, the JSON of an autopsy, or a file of a cluster.
 
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_advisor::import::{Files, Form, ImportResult, assumption_of_renumbering};
-use sim_formats::scenario::schema::{PartitionIndex, Scenario};
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::ids::PartitionIndex;
 use sim_tools::tools::pasted;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::link;
 use crate::session::{Session, orders_topic, parse_scenario, refusal};
-use crate::words::{Words, say, verbatim};
+use crate::words::{say, verbatim};
 
 /// Maximum number of partitions that the page takes from a table. Each one slows down each run.
 const PARTITIONS_MAX: usize = 60;

@@ -1,8 +1,9 @@
 //! Plays sessions. It keeps states of the last one, so that a change computes only the time behind it.
 
+use scenarios::lab::Words;
+
 use crate::run::{Run, SECOND};
 use crate::session::Session;
-use crate::words::Words;
 
 /// The interval between two kept states.
 const INTERVAL: u64 = 5 * SECOND;

@@ -1,17 +1,19 @@
 //! Tries changes of a session that may save its lost records. Each answer is the result of a run.
 
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_cluster::losses::{State, gone};
 use sim_formats::scenario::schema::NEWEST_PRESET;
-use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
+use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Context, Nodes};
+use sim_tools::deployment::Process;
 
 use crate::marks::Kind;
 use crate::player::Player;
 use crate::run::StepResult;
 use crate::session::{Session, Step};
 use crate::show::{Setup, Show};
-use crate::words::{Words, join, release, say, subject, verbatim};
+use crate::words::{join, release, say, subject, verbatim};
 
 /// Number of steps before the loss that are changed.
 const STEPS_MAX: usize = 4;

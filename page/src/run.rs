@@ -1,25 +1,27 @@
 //! A session while it runs: lets the time pass, and executes steps.
 
-use models::message::Acks;
 use models::state::slots::{Slot, Value};
+use models::terms::Acks;
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_cluster::timeline::Track;
 use sim_cluster::{Cluster, ProcessState, losses};
 use sim_core::{Instant, Span};
 use sim_formats::build::build_session;
-use sim_formats::scenario::schema::NodeId;
+use sim_shell::notes::commands;
 use sim_shell::processes::{self, Manager, Processes};
 use sim_shell::terminal::{Pause, Terminal};
 use sim_shell::waits::PendingWait;
-use sim_shell::{Machine, Shell, commands};
+use sim_shell::{Machine, Shell};
 use sim_tools::command::Command;
 use sim_tools::command::process::ProcessCommand;
-use sim_tools::tools::ToolOutput;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use crate::marks::Mark;
 use crate::orders::{Orders, SEND};
 use crate::session::{Session, Step};
-use crate::words::{Words, verbatim};
+use crate::words::verbatim;
 
 /// A second in milliseconds.
 pub const SECOND: u64 = 1_000;

@@ -3,20 +3,21 @@
 //! `sim audit` names the faults for the state at that moment. They are then played in the session, whose producer writes orders.
 
 use models::metadata::PartitionState;
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_advisor::audit::{Fault, FaultKind, Limits, Voters};
 use sim_advisor::survival::{Cluster, Loss, losses};
 use sim_cluster::view::{Seen, dialect};
+use sim_core::words::plural;
 use sim_formats::build::Refusal;
-use sim_formats::scenario::schema::NodeId;
 use sim_tools::deployment::Process;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use crate::orders::PERIOD;
 use crate::player::Player;
 use crate::run::{Run, SECOND};
 use crate::session::{Session, Step};
-use crate::words::{Words, join, listed, plural, say, verbatim};
+use crate::words::{join, listed, say, verbatim};
 
 /// Maximum number of seconds for which a trial waits until the cluster has reacted.
 const PATIENCE: u64 = 50;

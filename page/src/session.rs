@@ -1,17 +1,19 @@
 //! A cluster, a seed, and commands with their times. The address of a page holds this value, and nothing else reaches a run.
 
 use models::rules::plane;
+use scenarios::lab::Words;
 use serde::{Deserialize, Serialize};
 use sim_cluster::Intervention;
 use sim_cluster::compare::{Plane, under_preset};
 use sim_formats::build::{MIN_ISR, UNCLEAN, names};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::load;
-use sim_formats::scenario::schema::{Control, NodeId, Scenario, Topic};
+use sim_formats::scenario::schema::{Control, Scenario, Topic};
 use sim_text::input::diagnostic::{Diagnostic, Severity};
 use sim_text::input::render::{Color, render_all};
+use sim_tools::ids::NodeId;
 
-use crate::words::{Words, say, verbatim};
+use crate::words::{say, verbatim};
 
 pub(crate) const FLUSH: &str = "flush.messages";
 /// The revision of the rules that added `hasKafkaOrder` to links.

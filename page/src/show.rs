@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use models::message::Acks;
+use models::terms::Acks;
 use serde::Serialize;
 use sim_cluster::timeline::{Timeline, Track};
 use sim_cluster::{About, Entry};

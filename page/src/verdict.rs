@@ -2,14 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use models::message::Acks;
+use models::terms::Acks;
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_cluster::timeline::{Gone, NodeState, PartitionState, Process, Timeline, Track};
+use sim_core::words::plural;
 use sim_explain::stream::availability::{Obstacle, Stall};
 
 use crate::history::{self, Cause, link_name, node_name};
 use crate::loss;
-use crate::words::{Words, brokers, join, listed, plural, say, subject};
+use crate::words::{brokers, join, listed, say, subject};
 
 /// Maximum number of causes.
 const CAUSES_MAX: usize = 4;

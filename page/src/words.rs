@@ -2,14 +2,13 @@
 
 use std::fmt::Display;
 
-pub use scenarios::lab::Words;
-pub use sim_core::words::plural;
-use sim_core::words::{joined, prose_list};
+use scenarios::lab::Words;
+use sim_core::words::{joined, plural, prose_list};
 
 /// Formats a text in both languages.
 macro_rules! say {
     ($en:literal, $ko:literal) => {
-        $crate::words::Words {
+        scenarios::lab::Words {
             en: format!($en),
             ko: format!($ko),
         }

@@ -12,13 +12,13 @@ use std::collections::BTreeSet;
 use std::error::Error;
 use std::fs;
 
-use models::state::{Slot, Value};
-use models::terms::Partition;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::Partition;
 use models::world::authority;
 use real::Kafka;
 use real::servers::{Servers, Setup};
 use sim_cluster::play::{Show, play_at_worst};
-use sim_core::rng::{Purpose, Stream};
+use sim_core::{Purpose, Stream};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::Scenario;

@@ -7,7 +7,8 @@
 use std::error::Error;
 
 use real::Kafka;
-use real::confirm::{Confirmation, Plan};
+use real::confirm::Confirmation;
+use real::confirm::plan::Plan;
 use real::servers::Servers;
 
 fn main() -> Result<(), Box<dyn Error>> {

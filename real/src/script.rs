@@ -5,16 +5,16 @@ use std::fmt::{Display, Write};
 
 use models::config::Config;
 use models::fact::Fact;
-use models::message::{Acks, Command as Order, Records};
+use models::message::Command as Order;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
+use models::terms::{Acks, Event, Records, Timer};
 use sim_core::Action;
 use sim_explain::narrate::{ReplayedTrace, Step, metadata_change, short};
 use sim_formats::names::name;
-use sim_formats::recording::TopicPartition;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::{Command, Input, Words};
+use sim_tools::ids::TopicPartition;
 
 /// The addresses of all brokers, as a word of the script.
 const SERVERS: &str = "\"$BOOT\"";

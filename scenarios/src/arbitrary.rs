@@ -30,9 +30,8 @@ use proptest::collection::vec;
 use proptest::prelude::{Just, Strategy};
 use proptest::sample::{select, subsequence};
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::{
-    Acks, Bounds, Client, Control, Faults, NEWEST_PRESET, NodeId, PartitionIndex, Scenario, Topic,
-};
+use sim_formats::scenario::schema::{Acks, Bounds, Client, Control, Faults, NEWEST_PRESET, Scenario, Topic};
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 /// The topic of every scenario.
 const TOPIC: &str = "t";

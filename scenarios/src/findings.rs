@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 pub use crate::bugs::evidence::{Control, Finding, Harm, Needs, OnServers, Translation, Unlisted};
 use crate::bugs::record::Record;
-pub use crate::builtin::Account;
+use crate::builtin::Account;
 use crate::diagnosis::known::Status;
 
 static FINDINGS: LazyLock<Vec<Finding>> = LazyLock::new(|| {

@@ -4,10 +4,11 @@ use std::ops::ControlFlow;
 use std::sync::Mutex;
 use std::thread::{self, ThreadId};
 
-use scenarios::ask::host::{Progress, Stop};
+use checker::properties::Harm;
 use scenarios::ask::{self, Host, Question};
+use scenarios::ask::{Progress, Stop};
 use scenarios::builtin;
-use scenarios::diagnosis::answer::{Exit, Harm, Outcome, Verdict};
+use scenarios::diagnosis::answer::{Exit, Outcome, Verdict};
 use sim_formats::scenario::schema::{Client, FailOn, Faults, Scenario, Start};
 
 /// Returns the tour under Kafka 4.4 with one crash.

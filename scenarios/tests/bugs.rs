@@ -9,7 +9,7 @@ use checker::quiescence::is_at_rest;
 use checker::shrink::{Minimal, Shrinker};
 use checker::watch::Violation;
 use models::Kafka;
-use models::settle::settled;
+use models::world::settle::settled;
 use scenarios::bugs::card::Kind;
 use scenarios::bugs::releases::{Verdict, named, under};
 use scenarios::bugs::search::search;

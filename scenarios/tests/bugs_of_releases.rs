@@ -6,7 +6,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use scenarios::bugs::releases::{named, plain_scenario, presets};
+use models::rules::releases;
+use scenarios::bugs::releases::{named, plain_scenario};
 use scenarios::bugs::small::SmallWorld;
 use scenarios::bugs::{Bug, Catalogue};
 use scenarios::diagnosis::case::Case;
@@ -156,7 +157,7 @@ fn each_bug_is_found_under_the_plain_name_of_each_of_its_releases_or_named_as_a_
             found: trace.built().unwrap().violation_of(&trace.decisions()).unwrap(),
             scenario: trace.scenario.clone(),
         }];
-        let releases: Vec<_> = presets()
+        let releases: Vec<_> = releases()
             .filter(|release| named(&bug, release.name).is_some())
             .collect();
         // The latest release has the fewest other bugs, so its trace is the best one for the earlier releases.

@@ -9,7 +9,8 @@ use models::config::TimeModel;
 use scenarios::bugs::{Catalogue, control};
 use scenarios::builtin;
 use sim_cluster::compare::{Counted, Plane, Row, Side, acts_apart, follow, played, steps_apart};
-use sim_cluster::play::{About, Entry, Options, Table, Until, play, table};
+use sim_cluster::play::{Options, Table, Until, play, table};
+use sim_cluster::{About, Entry};
 use sim_core::Span;
 
 #[test]

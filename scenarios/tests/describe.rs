@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use sim_tools::tools::describe::{Filter, config_order, describe};
-use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
-use sim_tools::tools::{BrokerId, Dialect, PartitionIndex, TopicId};
+use models::terms::ids::BrokerId;
+use sim_tools::ids::{PartitionIndex, TopicId};
+use sim_tools::tools::Dialect;
+use sim_tools::tools::describe::{Filter, describe};
+use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView, config_order};
 
 /// All settings of a topic, in the iteration order of the tool's hash map.
 const LISTED: &str = "compression.type leader.replication.throttled.replicas remote.storage.enable \

@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-use models::consensus::{raft, zab};
+use models::consensus::raft::rules::Rules;
+use models::consensus::zab;
 use models::rules::{Features, NEWEST, PRESETS, Planes, Preset, coordination, plane, preset, releases};
 use sim_formats::preset::releases_of;
 
@@ -71,7 +72,7 @@ fn tables(release: &Preset) -> [(&'static str, Vec<Row>); 4] {
     for (row, planes) in of_brokers.iter_mut().zip(Features::PLANES) {
         row.planes = *planes;
     }
-    let of_quorum = rows!(raft::Rules, raft::Rules::of_preset(release.name));
+    let of_quorum = rows!(Rules, Rules::of_preset(release.name));
     let of_servers = rows!(zab::Rules, zab::Rules::ALL_ON);
     let of_coordinators = rows!(coordination::Rules, coordination::Rules::of_preset(release.name));
     [

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use sim_tools::groups::pasted::{parse, read};
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 /// A row of `kafka-consumer-groups --describe`, which pads each column.
 fn row(cells: [&str; 9]) -> String {

@@ -1,14 +1,16 @@
 //! Tests of clusters that grow while they run: topics, partitions, replicas, clients and brokers.
 
-use sim_cluster::{Cluster, ProcessChange};
+use sim_cluster::Cluster;
 use sim_core::Scratch;
 use sim_core::trace::perform;
 use sim_formats::build::{build, names};
-use sim_formats::recording::ProduceResult;
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::load::check;
 use sim_formats::scenario::ron_options;
-use sim_formats::scenario::schema::{Control, NodeId, Protocol, Scenario};
+use sim_formats::scenario::schema::{Control, Protocol, Scenario};
+use sim_tools::command::ProduceResult;
+use sim_tools::command::process::ProcessChange;
+use sim_tools::ids::NodeId;
 
 /// Returns three brokers without topics under each control plane.
 fn planes() -> Vec<Scenario> {
@@ -213,7 +215,7 @@ fn partitions_that_rest_react_like_those_of_a_small_cluster() {
         run(&mut cluster, ".cut kafka1 kafka3");
         assert_eq!(
             cluster
-                .send(("t", 0), "third", models::message::Acks::Leader, 0)
+                .send(("t", 0), "third", models::terms::Acks::Leader, 0)
                 .map(|_| ()),
             Ok(())
         );

@@ -4,9 +4,10 @@ use std::path::{Path, PathBuf};
 
 use scenarios::bugs::Catalogue;
 use scenarios::diagnosis::answer::Outcome;
+use scenarios::diagnosis::attribution::identify;
 use scenarios::diagnosis::case::Case;
 use scenarios::diagnosis::judge::Judge;
-use scenarios::diagnosis::known::{self, identify};
+use scenarios::diagnosis::known;
 use scenarios::diagnosis::search::{Effort, search};
 use scenarios::diagnosis::small::small_scenario;
 use scenarios::diagnosis::sweep::clusters;

@@ -7,8 +7,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use scenarios::builtin;
-use scenarios::lab::{ALL, Cell, Lab, LabFiles, Plays, Question, See, Style, Words, cells, check, find};
+use scenarios::lab::{ALL, Lab, LabFiles, Plays, Question, See, Words, check, find};
 use sim_formats::recording::Recording;
+use sim_tools::tools::pasted::named_cells::{Cell, Style, cells};
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).to_owned()

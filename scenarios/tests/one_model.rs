@@ -3,13 +3,15 @@
 //! The drivers choose other orders of messages, and only a timed run has heartbeats. So the test lets the cluster settle after
 //! each step, and compares what Kafka's users and its later elections can see.
 
+use models::World;
 use models::config::TimeModel;
 use models::message::{Command, InitialMetadata};
 use models::state::broker::{Life, Stage};
-use models::state::{Slot, Value};
-use models::terms::{Acks, BrokerId, ClientId, Event, LeaderEpoch, Node, Partition, RecordId};
+use models::state::slots::{Slot, Value};
+use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Partition, RecordId};
+use models::terms::{Acks, Event};
+use models::world::authority;
 use models::world::settle::{next_harmless, settle};
-use models::{World, authority};
 use proptest::prelude::*;
 use proptest::sample::select;
 use sim_cluster::Cluster;

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use models::terms::ids::BrokerId;
 use proptest::collection::{btree_set, vec};
 use proptest::prelude::{Just, Strategy, any, prop_assert_eq, prop_oneof, proptest};
 use proptest::sample::{select, subsequence};
+use sim_tools::ids::{PartitionIndex, TopicId};
+use sim_tools::tools::Dialect;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::pasted::{PastedTopics, Table, differences, parse};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
-use sim_tools::tools::{BrokerId, Dialect, PartitionIndex, TopicId};
 
 const CONFIGS: [(&str, &[&str]); 7] = [
     ("min.insync.replicas", &["1", "2"]),

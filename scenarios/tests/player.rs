@@ -1,7 +1,8 @@
 //! Each event of a script gives the expected lines, and no others.
 
 use models::config::TimeModel;
-use sim_cluster::play::{Ended, Entry, Options, Played, Show, Table, Until, Watched, event_lines, play};
+use sim_cluster::play::{Options, Played, Show, Table, Until, event_lines, play};
+use sim_cluster::{Ended, Entry, Watched};
 use sim_core::Span;
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;

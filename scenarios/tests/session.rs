@@ -1,10 +1,11 @@
 //! A live session: commands of Kafka's tools on the cluster of a scenario.
 
 use scenarios::builtin;
-use sim_cluster::{Cluster, NotModelled, ProcessChange};
+use sim_cluster::{Cluster, NotModelled};
 use sim_core::Span;
 use sim_formats::build::build_session;
-use sim_formats::scenario::schema::NodeId;
+use sim_tools::command::process::ProcessChange;
+use sim_tools::ids::NodeId;
 
 const PLAN: &str = r#"plan.json: {"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[3,1,2]}]}"#;
 

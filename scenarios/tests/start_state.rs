@@ -1,18 +1,20 @@
 //! A pasted table becomes a cluster in exactly this state, and only Kafka's rules change it.
 
+use models::World;
 use models::config::TimeModel;
-use models::{World, settle};
+use models::world::settle;
 use proptest::collection::vec;
 use proptest::prelude::{ProptestConfig, Strategy, proptest};
 use proptest::sample::{select, subsequence};
 use sim_advisor::import::{Files, ImportResult};
+use sim_cluster::Cluster;
 use sim_cluster::view::{Seen, View, dialect};
-use sim_cluster::{Cluster, ProcessChange};
 use sim_core::Scratch;
 use sim_formats::build::{ClusterSetup, build, build_session, names};
 use sim_formats::scenario::load::{check, load, to_ron};
-use sim_formats::scenario::schema::NodeId;
 use sim_text::input::diagnostic::{Diagnostic, Severity};
+use sim_tools::command::process::ProcessChange;
+use sim_tools::ids::NodeId;
 use sim_tools::tools::pasted::parse;
 use sim_tools::tools::view::TopicView;
 

@@ -2,11 +2,12 @@
 //! `REWRITE=1` writes the results into these files.
 
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_shell::{Machine, Shell, commands};
+use sim_shell::notes::commands;
+use sim_shell::{Machine, Shell};
 use sim_tools::command::Command;
 use sim_tools::command::tools::Tool;
 use sim_tools::ids::NodeId;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 /// A cluster that only lists three topics. It shows each command on the terminal, behind `=>`.
 #[derive(Default)]

@@ -93,7 +93,7 @@ impl Error for ParseDigestError {}
 /// bytes afterwards.
 ///
 /// ```
-/// use sim_core::digest::content;
+/// use sim_core::content;
 /// let mut bytes = Vec::new();
 /// assert_eq!(content(&(1_u8, "isr"), &mut bytes).to_string(), "4593893c03590de0");
 /// assert_eq!(bytes, b"\x01\x03isr");
@@ -123,9 +123,10 @@ const fn mix(x: u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use alloc::collections::{BTreeMap, BTreeSet};
     use alloc::vec;
+
+    use super::*;
 
     #[derive(Serialize)]
     enum Role {

@@ -66,7 +66,7 @@ impl fmt::Display for Purpose {
 /// The random numbers of one run for one purpose. A clone continues with the same numbers.
 ///
 /// ```
-/// use sim_core::rng::{Purpose, Stream};
+/// use sim_core::{Purpose, Stream};
 /// let mut faults = Stream::new(7, Purpose::Faults);
 /// assert!(faults.below(3) < 3);
 /// ```
@@ -277,8 +277,9 @@ impl Latency {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use alloc::vec::Vec;
+
+    use super::*;
 
     #[test]
     fn first_draws_of_each_stream_are_pinned() {

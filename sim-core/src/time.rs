@@ -110,11 +110,11 @@ impl FromStr for Instant {
 /// A length of virtual time, in microseconds.
 ///
 /// ```
-/// use sim_core::time::Span;
+/// use sim_core::Span;
 /// let session: Span = "18s".parse()?;
 /// assert_eq!(session, Span::from_s(18));
 /// assert_eq!("1.5s".parse::<Span>()?.to_string(), "1500ms");
-/// # Ok::<(), sim_core::time::ParseTimeError>(())
+/// # Ok::<(), sim_core::ParseTimeError>(())
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Span(
@@ -277,8 +277,9 @@ fn fraction_us(digits: &str, us_per_unit: u64) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use alloc::format;
+
+    use super::*;
 
     #[track_caller]
     fn span(text: &str) -> Result<u64, ParseTimeError> {

@@ -11,7 +11,7 @@ use kafka_protocol::records::{
 use models::coordinator::TxnResult;
 use models::coordinator::txn::Marker;
 use models::decisions::sequence::Numbered;
-use models::message::Acks;
+use models::terms::Acks;
 use models::terms::ids::RecordId;
 use sim_cluster::external::{BATCH_RECORDS_MAX, BatchProducer, ExternalBatch, KeyDigest};
 

@@ -6,7 +6,7 @@ use models::coordinator::txn;
 use models::terms::ids::BrokerId;
 use sim_cluster::external::{OFFSETS_TOPIC, Shard, TRANSACTIONS_TOPIC};
 use sim_cluster::view::edition;
-use sim_tools::tools::release::Release;
+use sim_tools::tools::Release;
 
 use crate::simulation::{PartitionReplica, Simulation};
 

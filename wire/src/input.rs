@@ -9,7 +9,7 @@ use sim_cluster::admin::Admin;
 use sim_cluster::external::ExternalRequest;
 use sim_core::{Digest, Instant, Span};
 use sim_formats::scenario::schema::Scenario;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use crate::judge::history::Event;
 
@@ -80,7 +80,7 @@ pub(crate) fn finish_command(cluster: &mut Cluster<'static>) {
 /// Returns a digest of the leaders, the ISRs and the ends of all logs.
 pub(crate) fn digest(cluster: &Cluster<'static>) -> String {
     let mut numbers: Vec<u32> = Vec::new();
-    for (_, state) in models::authority(cluster.world()).partitions() {
+    for (_, state) in models::world::authority(cluster.world()).partitions() {
         numbers.push(state.leader_epoch.0);
         numbers.extend(state.leader.iter().chain(&state.isr).map(|id| id.0));
     }

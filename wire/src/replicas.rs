@@ -5,11 +5,12 @@ use std::cell::RefMut;
 use std::rc::Rc;
 
 use models::World;
-use models::message::{Acks, Msg, Relayed};
+use models::message::{Msg, Relayed};
 use models::replication::{read_remote, remote_store};
-use models::state::log::{Batch as LogBatch, Log};
+use models::state::log::Log;
 use models::terms::disks::Damage;
 use models::terms::ids::{Offset, Partition, RecordId};
+use models::terms::{Acks, Batch as LogBatch};
 use sim_cluster::external::{BatchTransaction, ExternalRequest, ProducerStateManager};
 
 use crate::batch::Batch;

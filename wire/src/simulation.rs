@@ -5,24 +5,25 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use models::World;
-use models::broker::{Life, Stage};
 use models::config::Config;
-use models::message::{Acks, Code, Msg, Relayed};
+use models::message::{Msg, Relayed};
 use models::metadata::Cluster as Metadata;
-use models::replication::{Replica, Role};
+use models::state::broker::{Life, Stage};
 use models::state::log::Log;
+use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Disk;
 use models::terms::ids::{BrokerId, LeaderEpoch, Partition, RecordId, TopicIndex};
+use models::terms::{Acks, Code, Disk};
 use sim_cluster::admin::{Admin, AdminError};
-use sim_cluster::external::{ExternalRequest, OFFSETS_TOPIC, RELAY, Reply, RequestNumber};
+use sim_cluster::external::{ExternalRequest, OFFSETS_TOPIC, Reply, RequestNumber};
 use sim_cluster::timeline::Timeline;
 use sim_cluster::{Cluster, Entry, state};
 use sim_core::{Instant, Span};
 use sim_explain::stream::Stream;
+use sim_formats::internal_topics::RELAY;
 use sim_formats::scenario::schema::Scenario;
-use sim_tools::tools::ToolOutput;
 use sim_tools::tools::java_hash::string_hash;
+use sim_tools::tools::output::ToolOutput;
 use uuid::Uuid;
 
 use crate::input::{self, Input};
@@ -384,7 +385,7 @@ impl Simulation {
 
     /// Returns the newest metadata. The image of a broker may lag behind it.
     pub(crate) fn controller_metadata(&self) -> &Metadata {
-        models::authority(self.cluster.world())
+        models::world::authority(self.cluster.world())
     }
 
     pub(crate) fn log(&self, id: BrokerId, partition: Partition) -> Option<&Log> {

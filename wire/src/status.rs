@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use models::broker::Stage;
+use models::state::broker::Stage;
 use models::terms::ids::{BrokerId, Listed};
 use serde::Serialize;
 use sim_cluster::losses::Loss;

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use models::coordinator::group::Entry;
 use models::coordinator::txn::{Marker, Producer};
 use models::hosting::runtime::Record;
-use models::state::log::Batch as LogBatch;
+use models::terms::Batch as LogBatch;
 use models::terms::ids::RecordId;
 use sim_cluster::external::{BatchKind, RECORDS_END};
 

@@ -4,7 +4,7 @@ use kafka_protocol::ResponseError;
 use models::replication::segments::LogSettings;
 use sim_cluster::external::is_internal;
 use sim_cluster::view::edition;
-use sim_tools::tools::release::Release;
+use sim_tools::tools::Release;
 
 use crate::batch::Batch;
 use crate::compression::codec_of;

@@ -1,10 +1,11 @@
 //! The changes of a step to processes, replicas and logs, as values. The terminal words them, and the viewer draws them.
 
-use models::broker::{Disk, Life, Stage};
 use models::fact::Stored;
-use models::replication::{Replica, Role};
+use models::state::broker::{Life, Stage};
 use models::state::log::Log;
+use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
+use models::terms::Disk;
 use models::terms::ids::{BrokerId, Directory, LeaderEpoch, Offset, Partition};
 use serde::Serialize;
 

@@ -4,8 +4,10 @@
 
 use models::config::{ClientKind, Config};
 use models::state::slots::Slot;
-use models::terms::{BrokerId, ClientId, Event, Node, Partition, Timer};
-use models::{Kafka, World, authority};
+use models::terms::ids::{BrokerId, ClientId, Node, Partition};
+use models::terms::{Event, Timer};
+use models::world::authority;
+use models::{Kafka, World};
 use sim_core::Action;
 
 use crate::random::Random;

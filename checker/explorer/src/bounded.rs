@@ -10,7 +10,7 @@ use checker::properties::Harm;
 use checker::watch::Watch;
 use models::config::Config;
 use models::message::Command;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use models::{Kafka, World};
 use rustc_hash::FxHashMap;
 use sim_core::trace::Decision;
@@ -18,7 +18,6 @@ use sim_core::{Action, Recorded, Registered, Scratch, SmallVec};
 
 use crate::aftermath::relief_in;
 use crate::delays::Delay;
-
 use crate::prompt::Urgency;
 use crate::stepper::{Possible, Stepper, decisions_of, mix};
 use crate::timeouts::{is_caused, is_of_write, without_budget};

@@ -6,7 +6,7 @@ use checker::exact::{self, ExactOptions, Question};
 use checker::explore::{Found, Plan};
 use checker::reduction::shortened;
 use checker::watch::Watch;
-use models::settle::settled;
+use models::world::settle::settled;
 use sim_search::engine::SearchVerdict;
 
 /// Maximum estimated memory of the search.

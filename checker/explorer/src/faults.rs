@@ -1,12 +1,12 @@
 //! Selects the next fault or operator's command: first its kind, and then one of that kind.
 
 use models::state::slots::Slot;
-use models::terms::Faults;
-use models::terms::faults::FaultTarget;
-use models::terms::{Event, Fault, Node, Timer};
-use models::{Kafka, World, authority};
-use sim_core::Budget;
-use sim_core::{Action, Model};
+use models::terms::faults::{Fault, FaultTarget, Faults};
+use models::terms::ids::Node;
+use models::terms::{Event, Timer};
+use models::world::authority;
+use models::{Kafka, World};
+use sim_core::{Action, Budget, Model};
 
 use crate::aim;
 use crate::random::Random;

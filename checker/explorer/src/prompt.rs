@@ -1,7 +1,8 @@
 //! Runs a cluster in which nothing is late: each message arrives at once, and then each timer fires.
 
 use checker::watch::{Violation, Watch};
-use models::terms::{Event, Node, Timer};
+use models::terms::ids::Node;
+use models::terms::{Event, Timer};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Recorded, Scratch};

@@ -6,7 +6,8 @@
 use models::Kafka;
 use models::config::Config;
 use models::message::Command;
-use models::terms::{Fault, Faults, Node, Partition};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{Node, Partition};
 use sim_core::{Action, Budget, Purpose};
 
 use crate::aim;

@@ -4,14 +4,13 @@
 //! that arrives in order. This module tries that, too.
 
 use checker::explore::Found;
-use checker::shrink::Experiment;
-use checker::shrink::{LenientReplay, Shrinker, Shrunk};
+use checker::shrink::{Experiment, LenientReplay, Shrinker, Shrunk};
 use checker::watch::Watch;
 use models::Kafka;
 use models::config::Config;
-use models::settle::settled;
 use models::state::slots::{Slot, Value};
 use models::terms::Event;
+use models::world::settle::settled;
 use sim_core::Action;
 use sim_core::trace::Decision;
 

@@ -4,12 +4,12 @@ use std::ops::Range;
 
 use indexmap::IndexSet;
 use models::state::slots::{Slot, Value};
-use models::terms::{Fault, Node};
+use models::terms::faults::Fault;
+use models::terms::ids::Node;
 use models::{Kafka, World};
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
-use sim_core::{Action, Model, Offer, Offers, Scratch};
+use sim_core::{Action, ChoiceEnumerator, Model, Offer, Offers, Scratch};
 use sim_search::symbolic::source::{Instance, ModelSource, Offered, Outcome, Place, SlotChange};
 
 use crate::prompt::Urgency;

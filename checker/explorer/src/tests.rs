@@ -7,10 +7,9 @@ use checker::shrink::Minimal;
 use checker::watch::Watch;
 use models::Kafka;
 use models::config::TimeModel;
-use models::settle::settled;
 use models::state::slots::{Slot, Value};
-use models::terms::faults::FaultTarget;
-use models::terms::{Fault, Faults};
+use models::terms::faults::{Fault, FaultTarget, Faults};
+use models::world::settle::settled;
 use sim_core::{Failure, Instance, Registered};
 use sim_formats::build::{build, names};
 use sim_formats::scenario::load::{load, load_file};
@@ -49,7 +48,11 @@ fn each_strategy_injects_each_kind_of_fault() {
         for (name, sampler) in samplers.clone().chain([(crate::NAME, None)]) {
             let mut config = built.config.clone();
             if Fault::OF_RACKS.contains(&fault) {
-                let rack = config.broker_ids().take(2).map(models::terms::Node::Broker).collect();
+                let rack = config
+                    .broker_ids()
+                    .take(2)
+                    .map(models::terms::ids::Node::Broker)
+                    .collect();
                 config.rack_members.insert("a".to_owned(), rack);
             }
             // Some faults of disks need a broker that is down.

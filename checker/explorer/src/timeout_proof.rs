@@ -5,13 +5,14 @@ use std::ops::ControlFlow;
 use checker::exact::{Question, symbolic_parts};
 use models::config::Config;
 use models::state::slots::Slot;
-use models::terms::Fault;
-use models::{Kafka, World, authority_slot};
+use models::terms::faults::Fault;
+use models::world::authority_slot;
+use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Budget, Model, Offer, Offers};
-use sim_search::symbolic::limits::Limits;
+use sim_search::symbolic::limits::{Limits, SymbolicProgress};
+use sim_search::symbolic::run;
 use sim_search::symbolic::source::{Duty, Instance, ModelSource, Offered, Outcome, Place, SlotChange, Source};
-use sim_search::symbolic::{SymbolicProgress, run};
 
 use crate::stepper::decisions_of;
 use crate::timeouts::{CAUSES_OF_TIMEOUTS, Obstacle, is_of_write, without_budget};

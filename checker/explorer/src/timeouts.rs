@@ -4,11 +4,13 @@
 //! scenario of its trace gets room for it. So the rules of the model, and all stored traces, stay as they are.
 
 use models::config::{ClientKind, Config};
-use models::message::Acks;
-use models::settle::settled;
 use models::state::slots::{Slot, Value};
-use models::terms::{BatchTimer, BrokerId, Disk, Event, Fault, Faults, Node, Timer};
-use models::{Kafka, World, authority_of, authority_slot};
+use models::terms::faults::{Fault, Faults};
+use models::terms::ids::{BrokerId, Node};
+use models::terms::{Acks, BatchTimer, Disk, Event, Timer};
+use models::world::settle::settled;
+use models::world::{authority_of, authority_slot};
+use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};
 

@@ -14,7 +14,6 @@ pub mod in_order;
 pub mod interned;
 pub mod search;
 pub mod symbolic;
-pub mod system;
+pub(crate) mod system;
 
-pub use search::{Report, Search, Verdict};
 pub use system::{Findings, Steps, System};

@@ -11,7 +11,8 @@ use rustc_hash::FxHasher;
 /// their arguments alone: no clock, no randomness, no hash-map order.
 ///
 /// ```
-/// # use sim_search::{Findings, Search, Steps, System, Verdict};
+/// # use sim_search::{Findings, Steps, System};
+/// # use sim_search::search::{Search, Verdict};
 /// /// Two processes increment a shared counter, each by a separate read and write.
 /// struct Counter;
 ///

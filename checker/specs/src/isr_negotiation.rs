@@ -3,7 +3,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use sim_search::system::{Findings, Steps, System};
+use sim_search::{Findings, Steps, System};
 
 use super::replicas::{MAX_REPLICAS, Replica, ReplicaSet, renamings};
 use super::{BoundsError, Symmetry};

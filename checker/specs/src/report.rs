@@ -5,8 +5,8 @@ use std::fmt::{self, Display, Formatter};
 use indexmap::IndexMap;
 use serde::Serialize;
 use sim_core::words::counted_as;
+use sim_search::System;
 use sim_search::search::{Extent, Judged, Report};
-use sim_search::system::System;
 
 use super::Specification;
 

@@ -4,7 +4,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use sim_search::system::{Findings, Steps, System};
+use sim_search::{Findings, Steps, System};
 
 use super::{BoundsError, Symmetry};
 use crate::bounds::in_range;

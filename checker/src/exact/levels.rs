@@ -3,7 +3,8 @@
 //! The order changes no result, but it can change the time by a large factor. An action is cheap if its slots are on few levels, far from
 //! the root. So a node shares its level with the queues that it reads, and the control plane, on which all nodes depend, is at the root.
 
-use models::config::{Config, Roster};
+use models::config::Config;
+use models::config::roster::Roster;
 use models::state::slots::Slot;
 use models::terms::Lane;
 use models::terms::ids::{BrokerId, ClientId, Node};

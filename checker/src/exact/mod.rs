@@ -16,8 +16,9 @@ use sim_core::{Action, Budget, Registered, StepProperty};
 use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict, Stopped};
 use sim_search::interned::Interned;
 use sim_search::search::Progress;
+use sim_search::symbolic::limits::SymbolicProgress;
 use sim_search::symbolic::source::{ModelSource, Place};
-use sim_search::symbolic::{FairCycles, SymbolicOptions, SymbolicProgress, SymbolicReport};
+use sim_search::symbolic::{FairCycles, SymbolicOptions, SymbolicReport};
 
 use crate::cluster::{self, at_rest, interned};
 use crate::properties::Liveness;

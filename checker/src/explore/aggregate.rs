@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use models::rules::readable;
-use models::settle::settled;
 use models::terms::faults::Fault;
+use models::world::settle::settled;
 
 use super::run::{Found, RunOutcome};
 use super::{FromState, OnViolation, Plan, Source};

@@ -10,14 +10,13 @@ mod source;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
-use models::settle::settled;
 use models::state::slots::Value;
-
-pub use aggregate::{Coverage, Part, Run, Tried};
-pub use run::{Found, RunOutcome, Runner, seed_under_way};
+use models::world::settle::settled;
 
 pub use crate::sample::strategy::kind::{SAMPLERS, SamplerKind};
+pub use aggregate::{Coverage, Part, Run, Tried};
 pub use plan::{OnViolation, Plan, Watching};
+pub use run::{Found, RunOutcome, Runner, seed_under_way};
 pub use series::{Series, median, series};
 pub use source::{FromState, SeedRunner, Source};
 

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
 use models::config::Config;
-use models::settle::{ends_a_fault, settled};
 use models::state::slots::Value;
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::faults::Fault;
+use models::world::settle::{ends_a_fault, settled};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Candidate, Enabled, Fingerprint, Purpose, Sampler, Scratch, Selected, Stream};

@@ -5,7 +5,7 @@ use std::ops::ControlFlow;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
-use models::settle::settled;
+use models::world::settle::settled;
 
 use super::run::{Found, Runner};
 use super::{Plan, Watching};
@@ -112,9 +112,10 @@ pub fn median(series: &[Series]) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
+    use sim_core::Failure;
+
     use super::*;
     use crate::watch::Violation;
-    use sim_core::Failure;
 
     fn of(events: u64, found: bool) -> Series {
         let violation = Violation {

@@ -7,7 +7,7 @@
 use models::config::TimeModel;
 use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::ids::Node;
 use models::{Kafka, World};
 use sim_core::{Action, Failure, Offer, Offers, Scratch};

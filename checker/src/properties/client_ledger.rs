@@ -7,7 +7,8 @@ use models::coordinator::{Partitions, TopicPartition, TxnResult};
 use models::decisions::producers::{decided, last_stable_offset};
 use models::library::consumer::{Consumer, Notice};
 use models::state::log::Log;
-use models::terms::{Batch, Offset, RecordId};
+use models::terms::Batch;
+use models::terms::ids::{Offset, RecordId};
 
 use super::{exactly_once, group_owns_once, rebalance_ends, transaction_ends};
 use crate::clients::{Clients, Group, GroupOffset, TransactionResult, TransactionalRecord};

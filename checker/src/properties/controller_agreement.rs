@@ -3,11 +3,11 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::consensus::net::NodeId;
-use models::consensus::raft::log::Content;
-use models::control::kraft::quorum::{Committed, QuorumController};
+use models::message::raft::Content;
 use models::metadata::Cluster;
+use models::state::raft_host::{Committed, QuorumController};
 use models::state::slots::{Slot, Value};
+use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
 use super::About;

@@ -3,9 +3,9 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::control::zookeeper::ZooKeeper;
-use models::control::zookeeper::ensemble::{Agreed, ZkServer};
+use models::state::ensemble::{Agreed, ZkServer};
 use models::state::slots::{Slot, Value};
+use models::state::zookeeper::ZooKeeper;
 use models::terms::ids::ServerId;
 use sim_core::{Failure, Property};
 

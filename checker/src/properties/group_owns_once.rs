@@ -2,9 +2,9 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::Kafka;
-use models::client::Client;
 use models::config::Config;
 use models::coordinator::Partitions;
+use models::state::client::Client;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::ClientId;
 use sim_core::{Failure, Property};

@@ -1,11 +1,12 @@
 //! If a partition has a leader, the leader and all ISR members are unfenced and not in controlled shutdown.
 //! Formula, assumptions and source: [`ABOUT`].
 
+use models::Kafka;
 use models::config::Config;
 use models::metadata::{Cluster, PartitionState};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Partition};
-use models::{Kafka, authority_of, authority_slot};
+use models::world::{authority_of, authority_slot};
 use sim_core::{Failure, Property, View};
 
 use super::About;

@@ -2,9 +2,9 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::config::Config;
-use models::decisions::partition_change::Choice;
 use models::fact::Fact;
 use models::state::slots::Value;
+use models::terms::Choice;
 use models::terms::ids::{Listed, Node};
 use sim_core::Failure;
 

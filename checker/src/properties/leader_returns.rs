@@ -2,8 +2,8 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::config::UncleanElection;
 use models::metadata::PartitionState;
+use models::terms::UncleanElection;
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::Failure;
 

@@ -3,9 +3,9 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::consensus::net::NodeId;
-use models::control::kraft::quorum::{Committed, RaftManager};
+use models::state::raft_host::{Committed, RaftManager};
 use models::state::slots::{Slot, Value};
+use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
 use super::About;

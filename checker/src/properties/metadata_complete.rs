@@ -3,7 +3,7 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::consensus::net::NodeId;
+use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
 use super::About;

@@ -2,10 +2,11 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::client::Work;
 use models::config::{ClientKind, ProducerConfig};
+use models::state::client::Work;
 use models::state::slots::{Slot, Value};
-use models::terms::{Acks, ClientId, Offset, RecordId};
+use models::terms::Acks;
+use models::terms::ids::{ClientId, Offset, RecordId};
 use sim_core::Failure;
 
 use super::About;

@@ -4,8 +4,7 @@
 use models::config::Config;
 use models::fact::Fact;
 use models::state::slots::Value;
-use models::terms::Offset;
-use models::terms::ids::Node;
+use models::terms::ids::{Node, Offset};
 use sim_core::Failure;
 
 use super::About;

@@ -3,7 +3,7 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::control::kraft::quorum::Committed;
+use models::state::raft_host::Committed;
 use models::state::slots::{Slot, Value};
 use sim_core::{Failure, Property};
 

@@ -2,10 +2,10 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::config::UncleanElection;
 use models::metadata::PartitionState;
 use models::rules::RecoveryStrategy;
 use models::state::slots::Slot;
+use models::terms::UncleanElection;
 use models::terms::ids::{BrokerId, Listed, Partition};
 use sim_core::Failure;
 
@@ -61,7 +61,7 @@ pub(super) fn check(world: &World<'_>) -> Result<(), Failure> {
 
 /// Returns true if no broker can become the leader by starting: every eligible broker has lost its replica.
 fn is_stranded(world: &World<'_>, partition: Partition, state: &PartitionState) -> bool {
-    let cluster = models::authority(world);
+    let cluster = models::world::authority(world);
     let candidates = || state.isr.iter().chain(&state.elr).chain(&state.last_known_elr);
     let has_replica = |id: &BrokerId| state.replicas.contains(id);
     // If the last known ELR is empty too, a recovery compares all replicas.

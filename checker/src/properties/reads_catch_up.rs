@@ -2,13 +2,13 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::client::{Client, Consuming, Work};
 use models::config::{ClientKind, TimeModel, Wants};
 use models::message::Command;
-use models::settle::settle;
+use models::state::client::{Client, Consuming, Work};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::ids::{ClientId, Node, Offset};
+use models::world::settle::settle;
 use sim_core::{Action, Failure, Input, Offer, Scratch};
 
 use super::About;

@@ -2,9 +2,8 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::decisions::reassignment::Assignment;
-use models::terms::BrokerId;
-use models::terms::ids::Listed;
+use models::metadata::Assignment;
+use models::terms::ids::{BrokerId, Listed};
 use sim_core::Failure;
 
 use super::About;

@@ -2,24 +2,25 @@
 
 use std::ops::Range;
 
-use models::broker::{Life, Stage};
-use models::client::{Client, Work};
 use models::config::{Config, TimeModel};
 use models::consensus::raft;
-use models::decisions::partition_change::Choice;
 use models::fact::Stored;
 use models::message::raft::VoterKey;
 use models::metadata::{Cluster, PartitionState};
-use models::replication::{Leading, Replica, Role};
 use models::rules::Exercised;
 use models::state::application::Subscriber;
+use models::state::broker::{Life, Stage};
+use models::state::client::{Client, Work};
 use models::state::ledger::{Excuse, Ledger, Promises};
 use models::state::log::Log;
+use models::state::replica::{Leading, Replica, Role};
 use models::state::slots::{Slot, Value};
+use models::terms::Choice;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId, TopicId};
 use models::terms::tiered::StoreHealth;
+use models::world::authority;
 use models::world::migration::MigrationView;
-use models::{Kafka, World, authority};
+use models::{Kafka, World};
 use sim_core::{Failure, Model};
 
 use crate::quiescence::is_at_rest;

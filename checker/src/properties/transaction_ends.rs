@@ -8,7 +8,8 @@ use models::coordinator::txn::{Metadata, Transaction, TransactionState};
 use models::decisions::producers::{last_stable_offset, states};
 use models::state::coordinator::Leftover;
 use models::state::slots::{Slot, Value};
-use models::terms::{Batch, Header, Offset, Partition};
+use models::terms::ids::{Offset, Partition};
+use models::terms::{Batch, Header};
 use sim_core::Failure;
 
 use super::About;

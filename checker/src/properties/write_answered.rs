@@ -2,11 +2,10 @@
 //! Formula, assumptions and source: [`ABOUT`].
 
 use models::World;
-use models::client::{Client, Work};
-use models::message::Acks;
+use models::state::client::{Client, Work};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{BatchTimer, Timer};
 use models::terms::ids::{BrokerId, ClientId, Partition, RecordId};
+use models::terms::{Acks, BatchTimer, Timer};
 use sim_core::Failure;
 
 use super::About;

@@ -1,9 +1,9 @@
 //! Metadata that leaves the role of a broker as it is.
 
-use models::broker::{Life, Stage};
 use models::config::Config;
 use models::metadata::{BrokerState, Cluster, PartitionState, Record, Recovery, Registration};
-use models::replication::{Leading, Proposal, Replica, Role};
+use models::state::broker::{Life, Stage};
+use models::state::replica::{Leading, Proposal, Replica, Role};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Partition};
 

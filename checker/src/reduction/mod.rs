@@ -16,17 +16,17 @@ mod trace;
 
 use std::fmt;
 
-pub use class::{Class, Obstacle};
 use models::Kafka;
-use models::config::{Config, Control, TimeModel};
-use models::message::{Lane, Msg, Standing};
+use models::config::{Config, TimeModel};
+use models::message::{Msg, Standing};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Timer;
 use models::terms::faults::Faults;
 use models::terms::ids::Node;
+use models::terms::{Control, Lane, Timer};
 use sim_core::{Action, Input, Offer, Registered};
 use sim_search::interned::reduction::{AtOnce, READS_MAX};
 
+pub use class::{Class, Obstacle};
 pub use trace::shortened;
 
 /// The steps of one scenario that a search takes at once.

@@ -1,10 +1,10 @@
 //! Responses that a broker or a client ignores, or that lead only to a retry.
 
-use models::broker::{Life, Stage};
-use models::client::{Client, Work};
 use models::message::{Altered, FetchResult, Fetched};
-use models::replication::{FetchState, Replica, Role};
+use models::state::broker::{Life, Stage};
+use models::state::client::{Client, Work};
 use models::state::log::Log;
+use models::state::replica::{FetchState, Replica, Role};
 use models::terms::faults::{Fault, Faults};
 
 use super::Class;

@@ -1,7 +1,7 @@
 //! Traces of a search that takes steps at once. They contain all these steps, and most violations need only a few of them.
 
 use models::config::Config;
-use models::settle::settled;
+use models::world::settle::settled;
 use models::{Kafka, World};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};

@@ -45,7 +45,9 @@ pub fn sample<R: Run, B>(
 /// use checker::sample::strategy::Uniform;
 /// use checker::sample::{WorldRun, sample};
 /// use models::consensus::net::Faults;
-/// use models::consensus::raft::{Config, Rules, settle::settled};
+/// use models::consensus::raft::Config;
+/// use models::consensus::raft::rules::Rules;
+/// use models::consensus::raft::settle::settled;
 ///
 /// let config = Config::new(3, Rules::NEWEST, Faults::entries(1));
 /// let mut world = settled(&config);

@@ -7,7 +7,7 @@ use std::ops::{ControlFlow, Range};
 use sim_core::words::counted_as;
 use sim_core::{Purpose, Stream};
 use sim_search::search::Trace;
-use sim_search::system::{Findings, Steps, System};
+use sim_search::{Findings, Steps, System};
 
 use super::{Run, sample};
 

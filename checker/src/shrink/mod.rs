@@ -8,7 +8,7 @@ use std::sync::Mutex;
 
 use models::config::Config;
 use models::state::slots::Value;
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Recorded, Scratch};

@@ -8,13 +8,13 @@ use checker::properties::applies::Need;
 use checker::properties::{Entry, Liveness, PROPERTIES};
 use checker::watch::Watch;
 use models::Kafka;
-use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, Control, PartitionConfig, Reset, Wants};
-use models::message::{Acks, Command, Election};
+use models::config::{ClientConfig, ClientKind, Config, ConsumerConfig, PartitionConfig, Reset, Wants};
+use models::message::Command;
 use models::rules::{Features, is_readable, preset};
-use models::settle::settled;
-use models::terms::UncleanElection;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, ClientId, Partition, TopicIndex};
+use models::terms::{Acks, Control, Election, UncleanElection};
+use models::world::settle::settled;
 use sim_core::trace::{Decision, perform};
 use sim_core::{Purpose, Registered, Scratch, StepProperty, Stream};
 use sim_search::engine::{BfsOptions, SearchReport, SearchVerdict};
@@ -279,7 +279,7 @@ fn same_states(question: &Question<'_>, explicit: &SearchReport<Decision<Kafka>>
         found.map_or(Ok(()), |(name, trace)| replays(question, name, trace))?;
     }
     // Any order of the slots has the same states. This one puts them on 1 to 6 levels at random.
-    let level = |slot: models::state::Slot| Stream::new(seed ^ slot.key(), Purpose::Choices).below(seed % 6 + 1);
+    let level = |slot: models::state::slots::Slot| Stream::new(seed ^ slot.key(), Purpose::Choices).below(seed % 6 + 1);
     let world = unchecked.world();
     let shuffled = world.search_symbolically(level, &SymbolicOptions::default(), &mut |_| ControlFlow::Continue(()));
     same(

@@ -4,15 +4,16 @@ use std::fmt::Display;
 
 use clap::ValueEnum;
 use scenarios::diagnosis::answer::text::Line;
-use scenarios::diagnosis::answer::{Answer, Cause, Outcome, SearchStage, Verdict, phrases};
+use scenarios::diagnosis::answer::{Answer, Cause, Exit, Outcome, SearchStage, Verdict, phrases};
 use scenarios::diagnosis::case::Case;
 use serde_json::{Value, json};
+use sim_core::words::counted;
 use sim_text::input::quote::quoted;
 
 use super::pairs::{faults_json, joined_or};
 use crate::call::Call;
-use crate::exit::{CallError, Exit};
-use crate::process::output::{Output, Tone, counted};
+use crate::exit::CallError;
+use crate::process::output::{Output, Tone};
 use crate::report::{each, sparse};
 use crate::settings::{Settings, Source, name_of};
 use crate::traces;

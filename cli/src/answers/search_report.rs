@@ -3,10 +3,11 @@
 use scenarios::diagnosis::assumptions::Assumption;
 use scenarios::diagnosis::gaps::Gap;
 use serde_json::{Value, json};
+use sim_core::words::{counted, grouped};
 use sim_search::engine::{Counted, SearchReport, SearchVerdict};
 use sim_text::input::wrap;
 
-use crate::process::output::{Output, counted, grouped};
+use crate::process::output::Output;
 use crate::report::each;
 
 /// Describes the verdict of a property.

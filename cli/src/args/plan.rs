@@ -1,7 +1,8 @@
 //! Arguments of `sim plan`.
 
 use clap::{Args, Subcommand};
-use sim_advisor::plan::rollout::{Release, parse_release};
+use models::levels::Release;
+use sim_advisor::plan::rollout::parse_release;
 
 use crate::args::live::Live;
 use crate::args::parse;

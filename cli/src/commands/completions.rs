@@ -2,11 +2,12 @@
 
 use clap::Arg;
 use clap::builder::PossibleValuesParser;
+use scenarios::diagnosis::answer::Exit;
 use sim_formats::build::names;
 
 use super::Call;
 use crate::args::Completions;
-use crate::exit::{CommandResult, Exit};
+use crate::exit::CommandResult;
 
 /// Prints the script. It also completes the names of presets, properties and samplers.
 pub fn run(call: &mut Call<'_>, args: &Completions) -> CommandResult {

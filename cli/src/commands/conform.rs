@@ -2,12 +2,14 @@
 
 use std::sync::Mutex;
 
+use scenarios::diagnosis::answer::Exit;
 use serde_json::Value;
-use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, Report, conform, not_modelled};
+use sim_cluster::NotModelled;
+use sim_conform::{Blueprint, FileReport, Kinds, Report, conform, not_modelled};
 
 use super::Call;
 use crate::args::Conform;
-use crate::exit::{CallError, CommandResult, Exit, expected_if};
+use crate::exit::{CallError, CommandResult, expected_if};
 use crate::process::jobs::in_parallel;
 use crate::process::output::Output;
 use crate::process::progress::Progress;

@@ -5,13 +5,14 @@ use std::net::TcpStream;
 use std::thread;
 use std::time::Duration;
 
+use scenarios::diagnosis::answer::Exit;
 use sim_core::words::joined;
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::Ctl;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::input;
 use crate::process::interrupt;
 

@@ -3,8 +3,10 @@
 use models::World;
 use models::state::slots;
 use models::terms::ids::BrokerId;
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
-use sim_cluster::play::{Entry, Options, Until, play};
+use sim_cluster::Entry;
+use sim_cluster::play::{Options, Until, play};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};
 use sim_core::words::joined;
 use sim_explain::narrate::LogsView;
@@ -12,14 +14,14 @@ use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
+use sim_tools::tools::Dialect;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::pasted::{Table, differences};
-use sim_tools::tools::release::Dialect;
 
 use super::Call;
 use crate::args::Describe;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::file_kind::File;
 use crate::loaded::{self, is_trace};
 use crate::process::output::Output;

@@ -1,14 +1,16 @@
 //! `sim graph`: prints a state space as a drawing or as data, the states nearest to the start first.
 
 use checker::cluster::Cluster;
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
+use sim_core::words::counted;
 use sim_search::search::drawing::Drawing;
 
 use super::Call;
 use crate::args::{Graph, GraphFormat};
-use crate::exit::{CommandResult, Exit};
+use crate::exit::CommandResult;
 use crate::input;
-use crate::process::output::{Format, Output, counted};
+use crate::process::output::{Format, Output};
 use crate::report::{Report, each};
 use crate::subject::{Subject, subject};
 

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use serde_json::{Value, json};
-use sim_cluster::play::{Entry, Options, play};
+use sim_cluster::Entry;
+use sim_cluster::play::{Options, play};
 use sim_text::input::diagnostic::Kind;
 use sim_tools::groups::lag::{Commit, Status, evaluate};
 use sim_tools::groups::pasted::{Row, Snapshot, read};
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 use sim_tools::tools::groups::GroupView;
 
 use super::Call;

@@ -1,9 +1,12 @@
 //! `sim man`: prints a manual page.
 
+use scenarios::diagnosis::answer::Exit;
+use sim_text::input::diagnostic::reason;
+
 use super::Call;
 use crate::args::Man;
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::{input, usage};
+use crate::exit::{CallError, CommandResult};
+use crate::usage;
 
 /// Prints the page of `sim`, or of one of its commands.
 pub fn run(call: &mut Call<'_>, args: &Man) -> CommandResult {
@@ -20,7 +23,7 @@ pub fn run(call: &mut Call<'_>, args: &Man) -> CommandResult {
     let command = command.mut_args(|arg| arg.hide_short_help(false));
     let mut page = Vec::new();
     let rendered = clap_mangen::Man::new(command).render(&mut page);
-    rendered.map_err(|why| CallError::io(format!("cannot render the manual: {}", input::reason(&why))))?;
+    rendered.map_err(|why| CallError::io(format!("cannot render the manual: {}", reason(&why))))?;
     call.out.verbatim(String::from_utf8_lossy(&page));
     Ok(Exit::Expected)
 }

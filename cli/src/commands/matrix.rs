@@ -1,18 +1,21 @@
 //! `sim matrix`: tries the bugs of the catalogue under the preset of each release, and compares the result with Kafka's
 //! history.
 
-use scenarios::bugs::releases::{LONGER, ReleaseResult, Verdict, named, plane, presets, under};
+use models::rules::{self, plane};
+use scenarios::bugs::releases::{LONGER, ReleaseResult, Verdict, named, under};
 use scenarios::bugs::saved::SavedCell;
 use scenarios::bugs::trial::{TrialError, TrialLimits};
 use scenarios::bugs::{Bug, Catalogue};
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
+use sim_core::words::grouped;
 
 use super::Call;
 use crate::answers::pairs::joined_or;
 use crate::args::Matrix;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::parts::{Parts, save_part, share};
-use crate::process::output::{Output, grouped};
+use crate::process::output::Output;
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
 use crate::report::{Report, each};
@@ -78,7 +81,7 @@ fn releases(call: &Call<'_>) -> Result<Vec<&'static str>, CallError> {
     // Ignores a preset of sim.ron that is not a release, because that preset is meant for scenarios.
     let named = call.settings.preset_flag().is_some();
     let only = call.settings.preset().filter(|preset| named || plane(preset).is_some());
-    let all = presets().map(|preset| preset.name);
+    let all = rules::releases().map(|preset| preset.name);
     let wanted: Vec<&str> = all.filter(|name| only.is_none_or(|only| only == *name)).collect();
     match (only, wanted.is_empty()) {
         (Some(only), true) => {

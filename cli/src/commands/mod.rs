@@ -37,10 +37,12 @@ mod test;
 mod validate;
 mod whence;
 
+use scenarios::diagnosis::answer::Exit;
+
 use crate::args::help::Extent;
 use crate::args::{Check, Explore, Merge, Verb};
 use crate::call::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::parts::Parts;
 use crate::process::output::Output;
 use crate::settings::Settings;

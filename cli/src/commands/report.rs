@@ -5,11 +5,11 @@ use std::path::Path;
 use models::config::{Config, TimeModel};
 use page::report::{Analysis, CounterfactualInput, ObservedInput, data, explained_trace, observed_trace, traces_html};
 use scenarios::bugs::record::Record;
-use scenarios::diagnosis::answer::timed;
+use scenarios::diagnosis::answer::{Exit, timed};
+use scenarios::diagnosis::attribution::identify;
 use scenarios::diagnosis::case::Case;
-use scenarios::diagnosis::known::identify;
 use serde_json::{Value, json};
-use sim_core::words::joined;
+use sim_core::words::{counted, joined};
 use sim_explain::causality::Causality;
 use sim_formats::build::build;
 use sim_formats::scenario::changes::changed;
@@ -17,10 +17,10 @@ use sim_steps::Steps;
 
 use super::Call;
 use crate::answers::outcomes::label_and_text;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::loaded::{self, LoadedTrace, alternative_rules};
 use crate::pages::{can_write, trace_input};
-use crate::process::output::{Output, counted};
+use crate::process::output::Output;
 use crate::report::Report;
 use crate::{classes, labs, on_kafka, saving, steps, traces};
 

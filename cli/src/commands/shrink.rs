@@ -8,6 +8,7 @@ use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
 use scenarios::diagnosis::case::checking;
 use serde_json::{Value, json};
 use sim_cluster::play::{FailingPlay, Removable};
+use sim_core::words::{counted, grouped};
 use sim_formats::build::build;
 use sim_formats::scenario::load::event_to_ron;
 use sim_formats::trace::{Replay, Run, TraceFile};
@@ -18,7 +19,7 @@ use crate::args::Shrink;
 use crate::exit::{CallError, CommandResult};
 use crate::loaded::{self, LoadedTrace};
 use crate::process::interrupt;
-use crate::process::output::{Output, counted, grouped};
+use crate::process::output::Output;
 use crate::report::{Report, each};
 use crate::traces;
 

@@ -3,6 +3,7 @@
 use scenarios::diagnosis::answer::Verdict;
 use scenarios::diagnosis::sweep::{self, Changes, Conclusion, Effect, Sweep, Swept};
 use serde_json::{Value, json};
+use sim_core::words::{counted, grouped};
 use sim_formats::scenario::changes::{changed, is_switch, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
@@ -12,7 +13,7 @@ use crate::answers::known::SavedViolation;
 use crate::answers::search_report::{gap_json, print_gaps};
 use crate::args::Sweep as Args;
 use crate::exit::{CallError, CommandResult};
-use crate::process::output::{Output, Tone, counted, grouped};
+use crate::process::output::{Output, Tone};
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
 use crate::report::{Report, each};

@@ -4,10 +4,12 @@ use std::borrow::Cow;
 use std::path::Path;
 
 use autopsy::{History, Options};
-use real::confirm::Plan;
+use real::confirm::plan::Plan;
 use scenarios::bugs::{budget_problems, card_problems};
+use scenarios::diagnosis::answer::Exit;
 use scenarios::lab::LabFiles;
 use serde_json::{Value, json};
+use sim_core::words::counted;
 use sim_formats::build::{build, names};
 use sim_formats::recording::Recording;
 use sim_formats::scenario::load::{self, FILE_BYTES_MAX};
@@ -20,11 +22,11 @@ use sim_tools::tools::pasted::has_table;
 
 use super::Call;
 use crate::args::Validate;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::file_kind::File;
 use crate::parts::{self, Parts};
 use crate::pasted::unread;
-use crate::process::output::{Output, counted};
+use crate::process::output::Output;
 use crate::report::{Report, each, sparse};
 use crate::{classes, input, loaded, pasted, recordings, settings, traces};
 

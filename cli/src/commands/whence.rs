@@ -2,19 +2,20 @@
 
 use autopsy::Answer;
 use autopsy::world::Moment;
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
 use sim_advisor::import::Files;
 use sim_advisor::infer::{Cause, Inference, explain};
+use sim_core::words::{counted, truncated_list};
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
-use sim_text::input::spelling::listed;
 use sim_tools::tools::view::TopicView;
 
 use super::Call;
 use crate::args::Whence;
 use crate::evidence::ClusterEvidence;
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::process::output::{Output, counted};
+use crate::exit::{CallError, CommandResult};
+use crate::process::output::Output;
 use crate::report::{Report, each, sparse};
 use crate::{evidence, input, pasted};
 
@@ -72,7 +73,7 @@ impl Report for Sequences<'_> {
         let after = args.after.as_ref().unwrap_or(&args.before);
         for (file, partitions) in [(&args.before, &explained.only_before), (after, &explained.only_after)] {
             if !partitions.is_empty() {
-                writeln!(out, "only in {file}: {}", listed(partitions, NAMES_MAX));
+                writeln!(out, "only in {file}: {}", truncated_list(partitions, NAMES_MAX));
             }
         }
         match explained.sequences.first().map(Vec::len) {

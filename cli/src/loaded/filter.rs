@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use models::config::Config;
-use models::message::Lane;
 use models::state::slots::Slot;
+use models::terms::Lane;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use sim_cluster::play;
 use sim_core::Action;

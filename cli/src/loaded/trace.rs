@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use checker::losses::{Acknowledged, Fate};
-use models::config::{Config, TimeModel, UncleanElection};
+use models::config::{Config, TimeModel};
 use models::rules::PRESETS;
-use models::settle::next_harmless;
 use models::state::slots::Value;
+use models::terms::UncleanElection;
 use models::terms::ids::RecordId;
+use models::world::settle::next_harmless;
 use models::{Kafka, World};
-use scenarios::diagnosis::answer::{Outcome, timed};
+use scenarios::diagnosis::answer::{Exit, Outcome, timed};
 use serde_json::json;
 use sim_cluster::compare::under_preset;
 use sim_cluster::losses::{Loss, State, of_harmed_files};
@@ -25,7 +26,7 @@ use sim_text::input::quote::quoted;
 use wire::{Excerpt, Extent};
 
 use crate::call::Call;
-use crate::exit::{CallError, Exit};
+use crate::exit::CallError;
 use crate::process::crash;
 use crate::{input, traces};
 
@@ -61,7 +62,7 @@ pub fn is_trace(given: &str) -> bool {
     let embedded = input::built_in(given).is_some();
     let has_field = |text: String| text.contains("\n    rules_revision:") || sim_steps::Steps::is_one(given, &text);
     !embedded
-        && (traces::embedded(given).is_some()
+        && (crate::named_runs::embedded(given).is_some()
             || input::text(given, Kind::Trace, traces::BYTES_MAX).is_ok_and(has_field))
 }
 

@@ -1,6 +1,7 @@
 //! Opens a trace, or a window of the session of `sim serve --kafka`.
 
 use sim_core::Span;
+use sim_core::words::grouped;
 use sim_text::input::time_span::TimeSpan;
 use wire::{Extent, Purpose, Session, Window};
 
@@ -8,7 +9,6 @@ use super::trace::{self, LoadedTrace};
 use crate::args::WindowFlags;
 use crate::call::Call;
 use crate::exit::CallError;
-use crate::process::output::grouped;
 use crate::traces;
 
 /// Opens a trace, or as much of a session as the purpose allows.

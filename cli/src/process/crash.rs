@@ -3,7 +3,8 @@
 use std::panic::PanicHookInfo;
 use std::sync::{Mutex, PoisonError};
 
-use crate::exit::Exit;
+use scenarios::diagnosis::answer::Exit;
+
 use crate::process::output::to_stderr;
 
 /// The scenario with its rules, after it was loaded, for the crash report.

@@ -6,7 +6,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use crate::exit::Exit;
+use scenarios::diagnosis::answer::Exit;
+
 use crate::process::output::to_stderr;
 
 static STOP_REQUESTED: AtomicBool = AtomicBool::new(false);

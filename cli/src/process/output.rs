@@ -7,7 +7,6 @@ use std::io::{self, BufWriter, IsTerminal, Write};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-pub use crate::args::{ColorMode, Format};
 use anstyle::{AnsiColor, Style};
 use serde::Serialize;
 use sim_formats::fixes::LaterRules;
@@ -20,9 +19,9 @@ use sim_tools::coverage::{Gap, first_line};
 use terminal_size::{Width, terminal_size};
 use unicode_width::UnicodeWidthStr;
 
+pub use crate::args::{ColorMode, Format};
 use crate::process::program_name::as_called;
 use crate::saving::SavedFiles;
-pub use sim_text::input::numbers::{counted, grouped};
 
 /// Whether stdout was closed at the start of the program.
 static STDOUT_CLOSED: AtomicBool = AtomicBool::new(false);

@@ -7,11 +7,12 @@ use std::path::Path;
 use models::config::TimeModel;
 use real::Kafka;
 use real::classes::{Classes, OLDEST};
-use real::confirm::{Confirmation, Plan, controls, findings, findings_for_servers, limits};
+use real::confirm::plan::Plan;
+use real::confirm::{Confirmation, controls, findings, findings_for_servers, limits};
 use real::servers::answer::Criteria;
 use real::servers::saved::SavedStorms;
 use real::servers::{Journal, Played, Servers, Setup, scenario_of};
-use scenarios::diagnosis::answer::Expected;
+use scenarios::diagnosis::answer::{Exit, Expected};
 use sim_classes::untrusted::is_version;
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::{Expectation, Scenario};
@@ -22,8 +23,9 @@ use sim_text::input::quote::quoted;
 
 use self::report::ServersReport;
 use crate::call::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::file_kind::File;
+use crate::named_runs::embedded;
 use crate::process::interrupt;
 use crate::{classes, input, loaded, plans, steps, traces};
 
@@ -63,7 +65,7 @@ impl Request<'_> {
                 Plan::is_one(&text) || self.is_asked && matches!(steps::without_gaps(self.given), Ok(Some(_)))
             }
             None => {
-                let is_taken = traces::embedded(self.given).is_some() || input::built_in(self.given).is_some();
+                let is_taken = embedded(self.given).is_some() || input::built_in(self.given).is_some();
                 is_finding(self.given) && (self.is_asked || !is_taken)
             }
         };

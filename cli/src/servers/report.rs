@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use real::confirm::plan::Symptom;
-use real::confirm::{Confirmation, Plan};
+use real::confirm::Confirmation;
+use real::confirm::plan::{Plan, Symptom};
 use real::servers::answer::{Criteria, summary, verdict_of_plan};
 use real::servers::saved::Reproduction;
 use real::servers::{Journal, Outcome, PartitionState, Played};
 use scenarios::diagnosis::answer::text::Line;
-use scenarios::diagnosis::answer::{Answer, Cause, Verdict};
+use scenarios::diagnosis::answer::{Answer, Cause, Exit, Verdict};
 use scenarios::diagnosis::known;
 use serde_json::{Value, json};
 use sim_steps::Steps;
@@ -17,7 +17,6 @@ use sim_steps::judge::OneOrder;
 
 use crate::answers::outcomes;
 use crate::answers::steps::{losses, verdict_of};
-use crate::exit::Exit;
 use crate::process::output::Output;
 use crate::report::{Report, each};
 

@@ -1,6 +1,6 @@
 //! The cluster on which commands run: a scenario, or some brokers without topics.
 
-use scenarios::bugs::releases::plane;
+use models::rules::plane;
 use sim_advisor::import::DescribedFeatures;
 use sim_advisor::import::beside_notes::need_zookeeper;
 use sim_formats::scenario::schema::{Control, Scenario};

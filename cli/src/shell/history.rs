@@ -3,8 +3,9 @@
 use std::collections::VecDeque;
 
 use sim_formats::scenario::schema::Scenario;
+use sim_shell::notes::EnteredCommand;
 use sim_shell::terminal::{Pause, Terminal, TerminalSnapshot};
-use sim_shell::{EnteredCommand, Shell, ShellOutput};
+use sim_shell::{Shell, ShellOutput};
 
 use crate::exit::CallError;
 

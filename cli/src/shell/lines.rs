@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use rustyline::Editor;
 use rustyline::error::ReadlineError;
 use rustyline::history::DefaultHistory;
-use sim_shell::{EnteredCommand, Lines};
+use sim_shell::notes::{EnteredCommand, Lines};
 
 use super::completion::WordCompleter;
 use crate::exit::CallError;

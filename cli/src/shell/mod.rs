@@ -27,7 +27,6 @@ pub use self::cluster::{for_table, of_notes, scenario};
 pub use self::files::{given as of_files, of_scenario};
 pub use self::lines::{Prompt, Source};
 pub use self::session::{Session, hint_skipped};
-pub use crate::confinement::named_file;
 use crate::exit::CallError;
 use crate::file_kind::{File, begins_with_a_tool};
 use crate::{confinement, input};

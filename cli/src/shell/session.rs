@@ -3,18 +3,18 @@
 use std::collections::VecDeque;
 use std::path::Path;
 
+use scenarios::diagnosis::answer::Exit;
 use scenarios::diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
-use sim_core::words::labelled_list;
+use sim_core::words::{counted, labelled_list};
 use sim_formats::scenario::schema::Scenario;
-use sim_shell::EnteredCommand;
-use sim_shell::notes::Notes;
+use sim_shell::notes::{EnteredCommand, Notes};
 use sim_shell::terminal::Pause;
 
 use super::history::{History, Undo};
 use super::lines::Source;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
-use crate::process::output::{Output, counted};
+use crate::process::output::Output;
 
 /// A cluster, on which lines run.
 pub struct Session {
@@ -136,7 +136,7 @@ impl Session {
             Some(place) => terminal.read(&format!("[{place}] {prompt}"))?,
         };
         // Ctrl-D in a container only leaves the container.
-        Ok(line.or_else(|| sim_shell::commands("exit", false).pop()))
+        Ok(line.or_else(|| sim_shell::notes::commands("exit", false).pop()))
     }
 
     /// Runs lines until the source or the session ends.

@@ -7,9 +7,10 @@ use sim_core::{Input, Op};
 use super::{member, processor, producer};
 use crate::config::Config;
 use crate::message::{Command, Msg};
-use crate::state::Slot;
 use crate::state::application::{Application, Job};
-use crate::terms::{BrokerId, ClientId, Node, Timer};
+use crate::state::slots::Slot;
+use crate::terms::Timer;
+use crate::terms::ids::{BrokerId, ClientId, Node};
 use crate::{Context, Kafka};
 
 /// Returns the next command of the workload.

@@ -18,9 +18,10 @@ use crate::library::subscription::{
 };
 use crate::message::coordination::Call;
 use crate::message::{Msg, Visible};
-use crate::state::Slot;
 use crate::state::application::{Network, Position, Subscriber, Task};
-use crate::terms::{BrokerId, ClientId, Code, Mark, Offset, Partition};
+use crate::state::slots::Slot;
+use crate::terms::ids::{BrokerId, ClientId, Offset, Partition};
+use crate::terms::{Code, Mark};
 
 pub(super) fn may_poll(config: &Config, own: &Subscriber) -> bool {
     !own.started || is_ready(own) && !readable(config, own).is_empty()

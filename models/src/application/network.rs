@@ -6,9 +6,10 @@ use crate::Context;
 use crate::broker::ImageSide;
 use crate::message::Msg;
 use crate::message::coordination::{Call, Turn};
-use crate::state::Slot;
 use crate::state::application::Network;
-use crate::terms::{BrokerId, ClientId, LeaderEpoch, Mark, Node, Partition};
+use crate::state::slots::Slot;
+use crate::terms::Mark;
+use crate::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Partition};
 
 /// Gives a client the leader in this broker's metadata (`Metadata`, `FindCoordinator`).
 ///

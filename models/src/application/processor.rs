@@ -15,7 +15,7 @@ use crate::fact::{Fact, Polled, Progress};
 use crate::message::Msg;
 use crate::message::coordination::Call;
 use crate::state::application::{Network, Position, Processing, Processor, Task, TxnRequest};
-use crate::terms::{BrokerId, ClientId};
+use crate::terms::ids::{BrokerId, ClientId};
 
 /// Returns true if the next request is one of the member.
 pub(super) fn is_polling(own: &Processor) -> bool {

@@ -18,7 +18,8 @@ use crate::fact::{Ending, Fact, Progress};
 use crate::message::Msg;
 use crate::message::coordination::Call;
 use crate::state::application::{Attempt, Network, Numbering, TxnRequest, Unacked};
-use crate::terms::{Acks, BrokerId, ClientId, Code, Node, Offset, RecordId, Stamp};
+use crate::terms::ids::{BrokerId, ClientId, Node, Offset, RecordId};
+use crate::terms::{Acks, Code, Stamp};
 
 /// `transaction.timeout.ms`. Without a clock its length has no effect.
 const TIMEOUT: Span = Span::from_s(60);

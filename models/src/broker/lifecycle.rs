@@ -14,9 +14,8 @@ use crate::message::upgrade::{RegisterBroker, UpgradeMsg};
 use crate::message::{Msg, RequestedState, Standing};
 use crate::metadata::{Cluster, Record};
 use crate::state::broker::{Life, Stage};
-use crate::terms::{
-    BrokerEpoch, BrokerId, ClientId, Disk, End, LeaderEpoch, Node, Partition, Timer, TopicIndex, TopicSettings,
-};
+use crate::terms::ids::{BrokerEpoch, BrokerId, ClientId, LeaderEpoch, Node, Partition, TopicIndex};
+use crate::terms::{Disk, End, Timer, TopicSettings};
 
 /// Starts the process. Kafka: `BrokerServer.startup`.
 pub fn on_start(at: LifeSide<'_>, cx: &mut Context<'_>) {

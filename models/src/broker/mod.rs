@@ -3,9 +3,9 @@
 mod lifecycle;
 mod zookeeper;
 
-use crate::state::broker::Image;
-use crate::state::{Slot, Value};
-use crate::terms::BrokerId;
+use crate::state::broker::{Image, Life};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::BrokerId;
 
 pub use lifecycle::{
     on_control_lost, on_disk, on_duplicate, on_end, on_heartbeat_due, on_heartbeat_response, on_isr_check, on_metadata,
@@ -17,9 +17,6 @@ pub use zookeeper::{
     ZkBrokerSide, on_controlled_shutdown_response, on_controller_lost, on_leave_due, on_update_metadata, on_zk_lost,
     on_zk_response, on_zk_stop,
 };
-
-pub use crate::state::broker::{Life, Stage};
-pub use crate::terms::Disk;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The state of a broker's process and disk.

@@ -15,8 +15,9 @@ use crate::message::zookeeper::{Request, ZkResponse};
 use crate::metadata::{BrokerState, Record, Registration};
 // A footprint names the slot and the type of its content with one word.
 use crate::state::broker::{ControllerFence as Allegiance, Image, Life, Stage};
-use crate::state::{Slot, Value};
-use crate::terms::{BrokerEpoch, BrokerId, Code, Directory, Node, Timer};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Directory, Node};
+use crate::terms::{Code, Timer};
 
 /// Number of controlled shutdown attempts (`controlled.shutdown.max.retries`).
 const ATTEMPTS: u8 = 3;

@@ -9,7 +9,8 @@ use crate::fact::Fact;
 use crate::library::subscription::{Validation, validate};
 use crate::message::{EpochEnd, Visible};
 use crate::state::client::Work;
-use crate::terms::{BrokerId, Code, LeaderEpoch, Offset, Timer};
+use crate::terms::ids::{BrokerId, LeaderEpoch, Offset};
+use crate::terms::{Code, Timer};
 
 /// Starts a poll.
 pub fn on_poll(mut at: ClientSide<'_>, cx: &mut Context<'_>) {

@@ -8,9 +8,11 @@ mod response;
 use crate::Context;
 use crate::config::{Config, TimeModel};
 use crate::message::Msg;
-use crate::state::{Slot, Value};
+use crate::state::client::{Client, Work};
+use crate::state::slots::{Slot, Value};
 use crate::terms::choices::METADATA_BROKER;
-use crate::terms::{BrokerId, Brokers, ClientId, Code, LeaderEpoch, Node, Partition, Timer, TopicId};
+use crate::terms::ids::{BrokerId, Brokers, ClientId, LeaderEpoch, Node, Partition, TopicId};
+use crate::terms::{Code, Timer};
 
 pub use consumer::{
     on_fetch_response, on_list_offsets_response, on_poll, on_read_replica_expired, on_validation_response,
@@ -18,8 +20,6 @@ pub use consumer::{
 pub use producer::{on_delivery_timeout, on_produce_response, on_request_timeout, on_retry, on_send, on_send_next};
 pub use relay::on_relay;
 pub use response::on_response;
-
-pub use crate::state::client::{Client, Consuming, InFlight, Relay, Sending, Work};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The state of a client.

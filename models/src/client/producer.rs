@@ -8,7 +8,8 @@ use crate::config::{ClientKind, TimeModel};
 use crate::fact::Fact;
 use crate::message::{InitialMetadata, Msg};
 use crate::state::client::{Sending, Work};
-use crate::terms::{Acks, BrokerId, Code, LeaderEpoch, Node, Offset, RecordId, Records, Timer};
+use crate::terms::ids::{BrokerId, LeaderEpoch, Node, Offset, RecordId};
+use crate::terms::{Acks, Code, Records, Timer};
 
 /// Sends the next batch of the workload.
 pub fn on_send_next(at: ClientSide<'_>, cx: &mut Context<'_>) {

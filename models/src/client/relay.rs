@@ -7,7 +7,8 @@ use crate::Context;
 use crate::fact::Fact;
 use crate::message::{Msg, Relayed};
 use crate::state::client::{InFlight, Relay, Work};
-use crate::terms::{Acks, BrokerId, Offset};
+use crate::terms::Acks;
+use crate::terms::ids::{BrokerId, Offset};
 
 /// Notes a request that goes to a broker. The first one turns the client into a relay.
 pub fn on_relay(at: ClientSide<'_>, to: BrokerId, request: Relayed) {

@@ -6,7 +6,7 @@ use super::{ClientSide, on_metadata_response};
 use crate::Context;
 use crate::message::Msg;
 use crate::state::client::Work;
-use crate::terms::BrokerId;
+use crate::terms::ids::BrokerId;
 
 /// Handles a broker's response.
 ///

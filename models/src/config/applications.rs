@@ -9,7 +9,7 @@ use crate::coordinator::group::assignor::Library;
 use crate::coordinator::group::member::Settings;
 use crate::coordinator::group::{self, Client};
 use crate::metadata::Cluster;
-use crate::terms::{BrokerId, ClientId, Offset, Partition};
+use crate::terms::ids::{BrokerId, ClientId, Offset, Partition};
 
 impl Config {
     /// Returns the groups, transactions and numbering producers.

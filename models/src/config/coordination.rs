@@ -4,11 +4,10 @@ use alloc::collections::BTreeMap;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use crate::coordinator::TxnResult;
 use crate::coordinator::group::member::Strategy;
-use crate::coordinator::{group, txn};
+use crate::coordinator::{TxnResult, group, txn};
 use crate::rules::coordination::{OffsetExpiry, Rules};
-use crate::terms::{ClientId, GroupIndex, Partition, TransactionIndex};
+use crate::terms::ids::{ClientId, GroupIndex, Partition, TransactionIndex};
 
 /// The part of a configuration that needs coordinators, or the state of producers in leaders.
 #[derive(Clone, Debug)]

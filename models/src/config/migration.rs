@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use sim_core::Span;
 
-use crate::terms::BrokerId;
+use crate::terms::ids::BrokerId;
 use crate::terms::migration::{QuorumEpoch, Step};
 
 /// The quorum that a cluster with ZooKeeper migrates to, and the steps of its operator.

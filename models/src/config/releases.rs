@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use crate::levels::gates::{ByGates, by_gates, open_gates};
 use crate::levels::{Feature, Levels, Release};
 use crate::rules::{Features, Switch, preset};
-use crate::terms::{BrokerId, ControllerId, TopicIndex};
+use crate::terms::ids::{BrokerId, ControllerId, TopicIndex};
 
 /// The start of an upgrade. The state of a run holds only the differences from it.
 #[derive(Clone, Debug)]

@@ -4,13 +4,13 @@ use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
 use crate::consensus::net::{Faults, Layer};
-use crate::consensus::raft::rules::VoterIdentity;
-use crate::consensus::raft::{self, Log, Rules};
+use crate::consensus::raft::rules::{Rules, VoterIdentity};
+use crate::consensus::raft::{self, Log};
 use crate::levels::Release;
 use crate::message::raft::VoterKey;
 use crate::rules::Switch;
+use crate::terms::ids::{BrokerId, Brokers, ControllerId, Node};
 use crate::terms::members::{NodeId, NodeSet};
-use crate::terms::{BrokerId, Brokers, ControllerId, Node};
 
 /// Maximum number of processes in a quorum, including brokers.
 pub const MEMBERS_MAX: usize = NodeSet::MEMBERS_MAX;

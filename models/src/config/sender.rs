@@ -3,7 +3,8 @@
 use sim_core::Span;
 
 use crate::rules::coordination::Rules;
-use crate::terms::{Acks, BatchTimer, Partition};
+use crate::terms::ids::Partition;
+use crate::terms::{Acks, BatchTimer};
 
 /// A client library.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,7 +3,8 @@
 use crate::Context;
 use crate::fact::{Fact, Limit};
 use crate::message::Command;
-use crate::terms::{Code, TopicIndex};
+use crate::terms::Code;
+use crate::terms::ids::TopicIndex;
 
 /// Announces the result, and tells the ledger how many copies the operator asks for from now on.
 pub(super) fn announce(cx: &mut Context<'_>, command: &Command, result: Result<(), Code>) {

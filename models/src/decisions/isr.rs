@@ -2,7 +2,7 @@
 
 use crate::metadata::{BrokerState, Registration};
 use crate::rules::{IsrEligible, Rules};
-use crate::terms::{BrokerEpoch, Offset};
+use crate::terms::ids::{BrokerEpoch, Offset};
 
 /// A replica that may enter the ISR, with the state that its leader or the controller has.
 pub struct Candidate<'a> {
@@ -63,7 +63,7 @@ impl IsrEligible {
 mod tests {
     use super::*;
     use crate::rules::{Features, Reads};
-    use crate::terms::Directory;
+    use crate::terms::ids::Directory;
 
     const UNFENCED: Registration = Registration {
         epoch: BrokerEpoch(2),

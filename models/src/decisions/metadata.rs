@@ -4,7 +4,8 @@ use crate::config::Config;
 use crate::message::AlterPartition;
 use crate::metadata::{Cluster, PartitionState, Record};
 use crate::rules::{Rules, TopicIdentity};
-use crate::terms::{Code, Control, Partition, TopicIndex, UncleanElection};
+use crate::terms::ids::{Partition, TopicIndex};
+use crate::terms::{Code, Control, UncleanElection};
 
 impl Cluster {
     /// A cluster without registered brokers and topics.

@@ -3,9 +3,8 @@
 
 use crate::metadata::{Assignment, PartitionChange, PartitionState, Recovery};
 use crate::rules::{RecoveryStrategy, Rules};
-use crate::terms::{BrokerId, Brokers, Election, UncleanElection};
-
-pub use crate::terms::Choice;
+use crate::terms::ids::{BrokerId, Brokers};
+use crate::terms::{Choice, Election, UncleanElection};
 
 /// Input for a partition change: the current state, and the targets.
 pub struct PartitionChangeBuilder<'a> {

@@ -11,8 +11,8 @@ use sim_core::{Purpose, Stream};
 use crate::Context;
 use crate::config::{Config, Placement, PlacementOrder};
 use crate::metadata::Cluster;
-use crate::terms::ids::TopicId;
-use crate::terms::{BrokerId, Brokers, Partition, supplied};
+use crate::terms::ids::{BrokerId, Brokers, Partition, TopicId};
+use crate::terms::supplied;
 
 /// Source of random choices. `choose(label, n)` returns a number below `n`.
 pub type Choose<'c> = &'c mut dyn FnMut(&'static str, usize) -> usize;

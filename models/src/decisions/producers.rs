@@ -12,7 +12,8 @@ use crate::coordinator::txn::{Marker, ProducerEntry, Version};
 use crate::coordinator::{CoordinatorError, TxnResult};
 use crate::message::Sequence;
 use crate::rules::coordination::{MarkerEpoch, Rules, UnknownProducer};
-use crate::terms::{Batch, Code, Header, LeaderEpoch, Offset, RecordId, Stamp};
+use crate::terms::ids::{LeaderEpoch, Offset, RecordId};
+use crate::terms::{Batch, Code, Header, Stamp};
 
 /// A producer id in a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,10 +1,10 @@
 //! Partition reassignment: start, completion and cancellation. Kafka: `PartitionReassignmentReplicas`, `PartitionReassignmentRevert`;
 //! KIP-455.
 
+use crate::metadata::Assignment;
 use crate::rules::ReassignmentCompletion;
-use crate::terms::{BrokerId, Brokers, Choice};
-
-pub use crate::metadata::Assignment;
+use crate::terms::Choice;
+use crate::terms::ids::{BrokerId, Brokers};
 
 /// Result of cancelling a reassignment.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -5,7 +5,7 @@ use crate::levels::gates::open_gates;
 use crate::levels::{Feature, Levels, Members, Release, metadata_version};
 use crate::metadata::Cluster;
 use crate::rules::Rules;
-use crate::terms::{BrokerEpoch, BrokerId, ControllerId};
+use crate::terms::ids::{BrokerEpoch, BrokerId, ControllerId};
 
 impl Cluster {
     /// Returns the finalized levels.

@@ -3,7 +3,8 @@
 
 use super::partition_change::without;
 use crate::metadata::{PartitionState, Recovery};
-use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, PartitionEpoch, UncleanElection};
+use crate::terms::ids::{BrokerId, Brokers, LeaderEpoch, PartitionEpoch};
+use crate::terms::{Choice, UncleanElection};
 
 /// New state of a partition, and how its leader was chosen.
 pub type Outcome = (PartitionState, Choice);

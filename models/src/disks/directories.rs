@@ -13,7 +13,8 @@ use crate::state::directories::{Backup, Condition, LogDirectories, LogDirectory}
 use crate::state::log::Log;
 use crate::state::replica::Role;
 use crate::terms::disks::{BackupId, CheckpointFile, DirectoryChange, DirectoryIndex, DiskEffect};
-use crate::terms::{BrokerId, Disk, Offset, Timer};
+use crate::terms::ids::{BrokerId, Offset};
+use crate::terms::{Disk, Timer};
 
 /// Whether a change has no effect on a broker in this state.
 fn is_ignored(life: &Life, index: DirectoryIndex, change: DirectoryChange) -> bool {

@@ -6,7 +6,8 @@ use crate::config::TimeModel;
 use crate::replication::damage::apply_fault;
 use crate::state::replica::Role;
 use crate::terms::disks::{FileFault, LogCommand};
-use crate::terms::{Fault, Offset};
+use crate::terms::faults::Fault;
+use crate::terms::ids::Offset;
 
 /// Applies a fault, or keeps it for the end of the process that has the files open.
 pub(crate) fn on_file_fault(at: DiskSide<'_>, cx: &mut Context<'_>, fault: FileFault) {

@@ -14,9 +14,8 @@ use crate::state::broker::{Image, Life};
 use crate::state::directories::LogDirectories;
 use crate::state::log::Log;
 use crate::state::replica::Replica;
-use crate::state::{Slot, Value};
-use crate::terms::{BrokerId, Partition};
-
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerId, Partition};
 pub(crate) use directories::{on_directory_change, on_directory_change_at_replica};
 pub(crate) use files::{on_file_fault, on_log_command};
 pub(crate) use moves::on_copy;

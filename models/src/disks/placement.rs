@@ -9,8 +9,8 @@ use crate::rules::OfflineReplicas;
 use crate::state::broker::Stage;
 use crate::state::log::Log;
 use crate::state::replica::Role;
-use crate::terms::Node;
 use crate::terms::disks::{DirectoryIndex, DiskEffect};
+use crate::terms::ids::Node;
 
 /// Finds the directory of a replica. With KRaft this step precedes the one that applies new metadata to the replica, and with
 /// ZooKeeper it follows the controller's request.

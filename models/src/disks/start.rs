@@ -16,8 +16,9 @@ use crate::replication::damage::{announce, missing_records};
 use crate::rules::RecoveryErrors;
 use crate::state::directories::{Condition, LogDirectories};
 use crate::state::log::{FailedSnapshot, LoadFailure, Startup, TextFile};
+use crate::terms::Timer;
 use crate::terms::disks::{DirectoryIndex, DiskEffect};
-use crate::terms::{BrokerEpoch, Timer};
+use crate::terms::ids::BrokerEpoch;
 
 /// Finds out which directories can be used, and whether the last shutdown was clean.
 pub(crate) fn on_open(at: LifeSide<'_>, cx: &mut Context<'_>) {

@@ -10,7 +10,8 @@ use crate::coordinator::txn;
 use crate::message::coordination::Call;
 use crate::rules::coordination::Loading;
 use crate::state::coordinator::{Caller, Coordinator, Delivery};
-use crate::terms::{BrokerId, CoordinatorTimer, Node};
+use crate::terms::CoordinatorTimer;
+use crate::terms::ids::{BrokerId, Node};
 
 /// Handles a request to a coordinator, or the response to one of its markers.
 ///

@@ -22,9 +22,10 @@ use crate::coordinator::group::{
 use crate::message::Msg;
 use crate::message::coordination::{Call, Turn};
 use crate::rules::coordination::SyncTimeout;
-use crate::state::Slot;
 use crate::state::coordinator::{Contact, HostedGroup};
-use crate::terms::{Batch, ClientId, CoordinatorTimer, GroupIndex, Mark, Node};
+use crate::state::slots::Slot;
+use crate::terms::ids::{ClientId, GroupIndex, Node};
+use crate::terms::{Batch, CoordinatorTimer, Mark};
 
 /// Returns the group that a coordinator would load from these batches.
 pub fn stored_group(config: &Config, batches: &[Batch], group: GroupIndex) -> Group {

@@ -21,8 +21,9 @@ use crate::state::broker::Image;
 use crate::state::coordinator::Purgatory;
 use crate::state::log::Log;
 use crate::state::replica::Replica;
-use crate::state::{Slot, Value};
-use crate::terms::{BrokerId, ClientId, Code, Header, Node, Partition, RecordId, Stamp};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
+use crate::terms::{Code, Header, Stamp};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition with transactions on one broker, with the requests that wait there.

@@ -16,7 +16,8 @@ use crate::coordinator::{CoordinatorError, RequestId};
 use crate::message::Msg;
 use crate::message::coordination::{Call, Marking, Turn, Verification};
 use crate::state::coordinator::HeldCommit;
-use crate::terms::{BrokerId, ClientId, Code, GroupIndex, Node, RecordId, Stamp};
+use crate::terms::ids::{BrokerId, ClientId, GroupIndex, Node, RecordId};
+use crate::terms::{Code, Stamp};
 
 /// Handles `TxnOffsetCommit`. Without an open transaction in the log, the transaction coordinator is asked first (KIP-890).
 pub(super) fn on_commit(

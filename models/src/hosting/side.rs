@@ -18,8 +18,9 @@ use crate::state::broker::Image;
 use crate::state::coordinator::{Caller, Coordinator, HostedGroup, HostedTransaction};
 use crate::state::log::Log;
 use crate::state::replica::Replica;
-use crate::state::{Slot, Value};
-use crate::terms::{Batch, BrokerId, ClientId, GroupIndex, Header, Mark, Node, Offset, Partition, TransactionIndex};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerId, ClientId, GroupIndex, Node, Offset, Partition, TransactionIndex};
+use crate::terms::{Batch, Header, Mark};
 
 /// The number of a request from a closed connection. Its response is dropped.
 pub(super) const OVERDUE: RequestId = RequestId(u64::MAX);

@@ -10,7 +10,8 @@ use crate::coordinator::txn::{Request, TransactionState, Version};
 use crate::coordinator::{CoordinatorError, RequestId};
 use crate::message::coordination::{Marking, Verification};
 use crate::state::coordinator::{Caller, Coordinator, Delivery};
-use crate::terms::{BrokerId, Code, CoordinatorTimer, TransactionIndex};
+use crate::terms::ids::{BrokerId, TransactionIndex};
+use crate::terms::{Code, CoordinatorTimer};
 
 /// Handles a leader's question about a batch. With version 2 it adds the partition to the transaction.
 pub(super) fn on_verify(own: &mut InSlots<'_, '_>, leader: BrokerId, batch: Verification) {

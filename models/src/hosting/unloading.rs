@@ -14,9 +14,9 @@ use crate::state::broker::{Image, Life};
 use crate::state::coordinator::{Coordinator, Leftover};
 use crate::state::log::Log;
 use crate::state::replica::Replica;
+use crate::state::slots::{Slot, Value};
 use crate::state::zookeeper::ZooKeeper;
-use crate::state::{Slot, Value};
-use crate::terms::{BrokerId, Partition};
+use crate::terms::ids::{BrokerId, Partition};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A coordinator with its replica, and the session of its broker.

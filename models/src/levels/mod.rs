@@ -16,5 +16,5 @@ mod release;
 mod update;
 
 pub use feature::{Feature, Levels, Range};
-pub use release::{Mode, Program, Release};
+pub use release::{Program, Release};
 pub use update::{Member, Members, Reason, Refusal, UpdateKind, check_update, updates_of_release};

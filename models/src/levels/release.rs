@@ -6,11 +6,10 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-pub use crate::terms::migration::Mode;
-
 use super::feature::{Feature, Levels, Range};
 use super::metadata_version;
 use crate::rules::{ControlPlane, FeatureRelease};
+use crate::terms::migration::Mode;
 
 /// The rows of the table of releases that [`Release::ALL`] stands for.
 const ROWS: &[FeatureRelease] = FeatureRelease::all(ControlPlane::Kraft);

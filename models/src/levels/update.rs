@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::feature::{Feature, Levels, Range};
 use super::metadata_version;
 use super::release::Release;
-use crate::terms::{BrokerId, ControllerId};
+use crate::terms::ids::{BrokerId, ControllerId};
 
 /// The first release whose leader can turn listed voters into voters that can change.
 const UPGRADES_KRAFT_VERSION: Release = Release::new(4, 1);

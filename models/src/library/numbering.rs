@@ -2,7 +2,7 @@
 
 use crate::coordinator::txn::Producer;
 use crate::state::application::Numbering;
-use crate::terms::Partition;
+use crate::terms::ids::Partition;
 
 impl Numbering {
     /// Returns the sequence number of the next batch of a partition, and uses it up.

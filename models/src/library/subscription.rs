@@ -8,7 +8,8 @@ use crate::coordinator::group::{Commit, Committed, Fetched, Request};
 use crate::coordinator::{CoordinatorError, Partitions, TopicPartition};
 use crate::message::EpochEnd;
 use crate::state::application::Position;
-use crate::terms::{Code, LeaderEpoch, Offset};
+use crate::terms::Code;
+use crate::terms::ids::{LeaderEpoch, Offset};
 
 /// The result of a position's validation (KIP-320).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

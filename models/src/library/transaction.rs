@@ -5,7 +5,8 @@ use sim_core::Span;
 use crate::coordinator::txn::{Producer, Request, Version};
 use crate::coordinator::{TopicPartition, TxnResult};
 use crate::state::application::{Numbering, TxnRequest};
-use crate::terms::{Code, Partition};
+use crate::terms::Code;
+use crate::terms::ids::Partition;
 
 impl Code {
     /// Returns true if this error of a leader fails a batch or a marker of a transaction. All others are retried.

@@ -7,7 +7,7 @@ use crate::coordinator::group::{Commit, Committed};
 use crate::coordinator::txn::{Producer, Request, Response, Version};
 use crate::coordinator::{CoordinatorError, TopicPartition, TxnResult};
 use crate::state::application::{Numbering, TxnRequest};
-use crate::terms::Partition;
+use crate::terms::ids::Partition;
 
 /// The success or the error that a method of the producer returns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,12 +10,10 @@ use super::producing::Write;
 use super::upgrade::UpgradeCommand;
 use crate::metadata::PartitionState;
 use crate::terms::disks::LogCommand;
+use crate::terms::ids::{BrokerId, Brokers, ClientId, ControllerId, Listed, Offset, Partition, TopicIndex};
 use crate::terms::migration::MigrationCommand;
 use crate::terms::tiered::TierCommand;
-use crate::terms::{
-    Acks, BrokerId, Brokers, ClientId, ControllerId, Election, Listed, Offset, Partition, Records, TopicIndex,
-    TopicSettings,
-};
+use crate::terms::{Acks, Election, Records, TopicSettings};
 
 /// Commands of clients and operators.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -6,7 +6,8 @@ use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
 use crate::metadata::Recovery;
-use crate::terms::{BrokerEpoch, BrokerId, Brokers, Code, LeaderEpoch, Listed, Partition, PartitionEpoch, TopicId};
+use crate::terms::Code;
+use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, LeaderEpoch, Listed, Partition, PartitionEpoch, TopicId};
 
 /// The state that a broker requests in a heartbeat (`BrokerHeartbeatRequest`: wantFence, wantShutDown).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

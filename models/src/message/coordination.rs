@@ -6,9 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::coordinator::group::{self, Request, Response};
 use crate::coordinator::{Partitions, TxnResult, txn};
-use crate::terms::{
-    ClientId, Code, GroupIndex, Lane, LeaderEpoch, Offset, Partition, RecordId, Stamp, TransactionIndex,
-};
+use crate::terms::ids::{ClientId, GroupIndex, LeaderEpoch, Offset, Partition, RecordId, TransactionIndex};
+use crate::terms::{Code, Lane, Stamp};
 
 /// The number of a client's connection. A response repeats it, and the client ignores those of closed connections.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::terms::{BrokerEpoch, LeaderEpoch, Offset, Partition};
+use crate::terms::ids::{BrokerEpoch, LeaderEpoch, Offset, Partition};
 
 /// The end of a replica's log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -8,11 +8,11 @@ use serde::{Deserialize, Serialize};
 
 use super::zk_control::Sender;
 use crate::metadata::{Assignment, Cluster, PartitionState};
-use crate::terms::migration::QuorumEpoch;
-use crate::terms::{
-    BrokerEpoch, Brokers, ControllerEpoch, Directory, Lane, Listed, Offset, Partition, TopicId, TopicIndex,
-    TopicSettings,
+use crate::terms::ids::{
+    BrokerEpoch, Brokers, ControllerEpoch, Directory, Listed, Offset, Partition, TopicId, TopicIndex,
 };
+use crate::terms::migration::QuorumEpoch;
+use crate::terms::{Lane, TopicSettings};
 
 /// A message of a migration.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -21,15 +21,15 @@
 //! | `Read 0`, `ReadAnswer 0 m1@0 end 1` | a consumer's fetch and its response |
 //! | `12.345s`, `(1, 100)` | a virtual time, truncated to milliseconds; a probability of 1 in 100 |
 
-pub mod command;
-pub mod controller;
+pub(crate) mod command;
+pub(crate) mod controller;
 pub mod coordination;
 pub mod log_info;
 pub mod migration;
 pub mod producing;
 pub mod raft;
-pub mod relayed;
-pub mod replication;
+pub(crate) mod relayed;
+pub(crate) mod replication;
 mod text;
 pub mod upgrade;
 pub mod zab;
@@ -43,15 +43,14 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 use crate::metadata::{Cluster, DirectoryIds, Record};
-use crate::terms::{BrokerEpoch, BrokerId, Directory, LeaderEpoch, Offset, Partition, RecordId, TopicId, members};
-use zk_control::{LeaderAndIsr, StopReplica, StorageError, UpdateMetadata};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Directory, LeaderEpoch, Offset, Partition, RecordId, TopicId};
+use crate::terms::{Acks, Code, Lane, Records, members};
 
 pub use command::{Command, InitialMetadata};
 pub use controller::{AlterPartition, Altered, ProposalId, RequestedState, Standing};
 pub use relayed::{Relayed, Sequence};
-pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, LeaderOffsets, Visible};
-
-pub use crate::terms::{Acks, Code, Election, Lane, Records};
+pub use replication::{EpochEnd, Fetch, FetchResult, Fetched, LeaderOffsets, MovedToTier, Visible};
+use zk_control::{LeaderAndIsr, StopReplica, StorageError, UpdateMetadata};
 
 /// A message between two nodes. Each is cloned into its queue and out of it, so the frequent large ones share their contents.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -5,9 +5,8 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::terms::{
-    Acks, BrokerId, LeaderEpoch, Partition, PartitionResult, RecordId, Records, Stamp, TopicId, TopicIndex,
-};
+use crate::terms::ids::{BrokerId, LeaderEpoch, Partition, RecordId, TopicId, TopicIndex};
+use crate::terms::{Acks, PartitionResult, Records, Stamp};
 
 /// A request of a producer. A broker reads the next one of a connection after its response.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

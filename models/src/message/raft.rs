@@ -11,8 +11,8 @@ use sim_core::words::joined;
 
 use crate::fact::Fact;
 use crate::metadata::Record;
+use crate::terms::ids::{Directory, Offset};
 use crate::terms::members::{Epoch, Lane, NodeId, Waiting};
-use crate::terms::{Directory, Offset};
 
 /// Identifies a voter by its node id and directory ID.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -6,7 +6,8 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::terms::{Acks, LeaderEpoch, Offset, Partition, RecordId, Records};
+use crate::terms::ids::{LeaderEpoch, Offset, Partition, RecordId};
+use crate::terms::{Acks, Records};
 
 /// A request of a client outside the simulation. The client selects the broker, and decides about timeouts and retries.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -5,7 +5,8 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
-use crate::terms::{Batch, BrokerEpoch, BrokerId, Code, LeaderEpoch, Offset, Partition, RecordId, TopicId};
+use crate::terms::ids::{BrokerEpoch, BrokerId, LeaderEpoch, Offset, Partition, RecordId, TopicId};
+use crate::terms::{Batch, Code};
 
 /// A follower's fetch of one partition (`FetchRequest`).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

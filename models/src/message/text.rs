@@ -3,7 +3,8 @@
 use core::fmt;
 
 use super::Msg;
-use crate::terms::{Code, Listed};
+use crate::terms::Code;
+use crate::terms::ids::Listed;
 
 impl fmt::Display for Msg {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::raft::VoterKey;
 use crate::levels::{Feature, Release, UpdateKind};
-use crate::terms::{BrokerEpoch, BrokerId, Code, ControllerId, Directory, Lane, Node, TopicIndex};
+use crate::terms::ids::{BrokerEpoch, BrokerId, ControllerId, Directory, Node, TopicIndex};
+use crate::terms::{Code, Lane};
 
 /// A command of an operator during an upgrade.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

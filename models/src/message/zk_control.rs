@@ -6,8 +6,9 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::metadata::PartitionState;
-use crate::terms::{
-    BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Listed, Partition, TopicId, TopicIndex, TopicSettings,
+use crate::terms::TopicSettings;
+use crate::terms::ids::{
+    BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Listed, Partition, TopicId, TopicIndex,
 };
 
 /// Identifies the sending controller and the intended receiver.

@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 
 use super::AlterPartition;
 use crate::metadata::{Assignment, Cluster, PartitionState};
-use crate::terms::{
-    BrokerEpoch, BrokerId, Brokers, Choice, ControllerEpoch, Listed, Partition, PartitionEpoch, TopicIndex,
-    TopicSettings,
+use crate::terms::ids::{
+    BrokerEpoch, BrokerId, Brokers, ControllerEpoch, Listed, Partition, PartitionEpoch, TopicIndex,
 };
+use crate::terms::{Choice, TopicSettings};
 
 /// A request by a broker's session.
 ///

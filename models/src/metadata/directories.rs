@@ -6,7 +6,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
-use crate::terms::{Directory, Partition};
+use crate::terms::ids::{Directory, Partition};
 
 /// Directory ids, in the order of `log.dirs`.
 pub type DirectoryIds = SmallVec<[Directory; 4]>;

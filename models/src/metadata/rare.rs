@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::directories::BrokerDirectories;
 use super::versions::Versions;
-use crate::terms::{BrokerId, TopicId, TopicIndex};
+use crate::terms::ids::{BrokerId, TopicId, TopicIndex};
 
 /// Searches copy the metadata often, so these parts take no room until they are used.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

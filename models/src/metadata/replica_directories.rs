@@ -2,7 +2,7 @@
 
 use super::Cluster;
 use super::directories::{BrokerDirectories, DirectoryRecord};
-use crate::terms::{BrokerId, Directory, Partition};
+use crate::terms::ids::{BrokerId, Directory, Partition};
 
 impl Cluster {
     /// The directories of a broker, if it has several.

@@ -5,7 +5,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::versions::UpgradeRecord;
-use crate::terms::{BrokerId, ControllerId, TopicIndex};
+use crate::terms::ids::{BrokerId, ControllerId, TopicIndex};
 
 /// An event of an upgrade.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -6,7 +6,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::levels::{Feature, Release};
-use crate::terms::{BrokerEpoch, BrokerId, ControllerId, Directory};
+use crate::terms::ids::{BrokerEpoch, BrokerId, ControllerId, Directory};
 
 /// The differences from the releases and levels with which the run began.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

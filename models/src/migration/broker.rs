@@ -4,11 +4,12 @@ use sim_core::Since;
 
 use super::sides::{ProcessSide, as_kraft};
 use crate::Context;
-use crate::broker::{self, BrokerSide, Life, LifeSide, Stage, ZkBrokerSide};
+use crate::broker::{self, BrokerSide, LifeSide, ZkBrokerSide};
 use crate::config::{Config, TimeModel};
 use crate::message::zk_control::{Sender, UpdateMetadata};
 use crate::message::zookeeper::ZkResponse;
 use crate::metadata::{Cluster, Record, Registration};
+use crate::state::broker::{Life, Stage};
 use crate::state::migration::{ControllerKind, MigratingBroker};
 use crate::terms::migration::{MigrationTimer, Mode};
 use crate::terms::{End, Timer};

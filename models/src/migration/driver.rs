@@ -14,9 +14,10 @@ use crate::message::Msg;
 use crate::message::migration::{DriverRequest, DriverResponse, MigrationMsg, MigrationZnode};
 use crate::metadata::{Cluster, LogRecord, Record};
 use crate::rules::MigrationClaim;
-use crate::state::Slot;
 use crate::state::migration::{ControllerKind, DriverState, MetadataImage, MigrationState};
-use crate::terms::{Lane, Node, TopicIndex};
+use crate::state::slots::Slot;
+use crate::terms::Lane;
+use crate::terms::ids::{Node, TopicIndex};
 
 /// Handles a response of ZooKeeper.
 pub(crate) fn on_response(mut at: QuorumSide<'_>, cx: &mut Context<'_>, response: &DriverResponse) {

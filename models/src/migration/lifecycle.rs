@@ -7,13 +7,15 @@ use sim_core::{Op, Since};
 
 use super::sides::{ProcessSide, as_kraft};
 use crate::Context;
-use crate::broker::{self, BrokerSide, Life, LifeSide};
+use crate::broker::{self, BrokerSide, LifeSide};
 use crate::config::TimeModel;
 use crate::message::Msg;
 use crate::message::migration::MigrationMsg;
 use crate::metadata::{Cluster, Record};
+use crate::state::broker::Life;
+use crate::terms::Timer;
+use crate::terms::ids::BrokerEpoch;
 use crate::terms::migration::{MigrationTimer, Mode};
-use crate::terms::{BrokerEpoch, Timer};
 
 /// The timers of the lifecycle, with the names that distinguish them from those of the ZooKeeper session.
 const TIMERS: [(Timer, MigrationTimer); 2] = [

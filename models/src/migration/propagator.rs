@@ -10,7 +10,8 @@ use crate::message::migration::MigrationMsg;
 use crate::message::zk_control::{Fate, LeaderAndIsr, MetadataReason, Sender, StopReplica, UpdateMetadata};
 use crate::metadata::{Cluster, PartitionState};
 use crate::state::migration::MetadataImage;
-use crate::terms::{BrokerId, ControllerEpoch, Node, Partition, TopicId, TopicIndex, TopicSettings};
+use crate::terms::TopicSettings;
+use crate::terms::ids::{BrokerId, ControllerEpoch, Node, Partition, TopicId, TopicIndex};
 
 /// Sends the whole image to all hybrid brokers. Kafka: `sendRPCsToBrokersFromMetadataImage`.
 pub(super) fn send_image(cx: &mut Context<'_>, epoch: ControllerEpoch, image: &MetadataImage) {

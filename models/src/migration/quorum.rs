@@ -11,14 +11,16 @@ use sim_core::{Op, Since, Timers};
 use super::sides::{QuorumSide, as_kraft};
 use crate::Context;
 use crate::config::TimeModel;
-use crate::control::kraft::{self, ControlledShutdowns, ControllerSide};
+use crate::control::kraft::{self, ControllerSide};
 use crate::fact::Fact;
 use crate::message::{Command, Msg};
 use crate::metadata::{Cluster, Record};
-use crate::state::Slot;
+use crate::state::controlled_shutdowns::ControlledShutdowns;
 use crate::state::migration::{ControllerKind, DriverMemory, MigrationRecords, MigrationState};
+use crate::state::slots::Slot;
+use crate::terms::Timer;
+use crate::terms::ids::{BrokerEpoch, BrokerId, Directory, Node};
 use crate::terms::migration::{MigrationCommand, Mode, Step};
-use crate::terms::{BrokerEpoch, BrokerId, Directory, Node, Timer};
 
 /// Counts a command of the migration, and executes it if it concerns the quorum.
 pub(crate) fn on_step(mut at: QuorumSide<'_>, cx: &mut Context<'_>, command: MigrationCommand) {

@@ -4,8 +4,9 @@ use super::broker::admitted;
 use super::sides::ModeSide;
 use crate::Context;
 use crate::message::zk_control::{Fate, LeaderAndIsr, Sender, StopReplica};
-use crate::replication::{self, OrderedSide, Role, StoppingSide};
-use crate::terms::TopicId;
+use crate::replication::{self, OrderedSide, StoppingSide};
+use crate::state::replica::Role;
+use crate::terms::ids::TopicId;
 use crate::terms::migration::Mode;
 
 /// Applies the metadata log to a partition, which only a KRaft broker does.

@@ -11,10 +11,11 @@ use crate::state::kraft::Controller;
 use crate::state::log::Log;
 use crate::state::migration::{ControllerKind, MigratingBroker, MigrationDriver, MigrationNodes, MigrationStatus};
 use crate::state::replica::Replica;
+use crate::state::slots::{Slot, Value};
 use crate::state::zookeeper::ZooKeeper;
-use crate::state::{Slot, Value};
+use crate::terms::ids::{BrokerId, Brokers, Partition};
 use crate::terms::migration::Mode;
-use crate::terms::{BrokerId, Brokers, Choice, Control, Partition};
+use crate::terms::{Choice, Control};
 use crate::{Context, Kafka};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;

@@ -6,7 +6,7 @@ use crate::config::Config;
 use crate::decisions::zk_election;
 use crate::message::migration::TopicWrite;
 use crate::metadata::{Assignment, Cluster, PartitionState};
-use crate::terms::{Partition, TopicIndex};
+use crate::terms::ids::{Partition, TopicIndex};
 
 /// All topics that a cluster can have.
 pub(super) fn topics(config: &Config) -> impl Iterator<Item = TopicIndex> + use<> {

@@ -4,14 +4,15 @@ use alloc::boxed::Box;
 
 use super::sides::{TreeSide, take_over};
 use crate::Context;
-use crate::control::zookeeper::{Watch, ZkResponse, ZooKeeperSide};
+use crate::control::zookeeper::ZooKeeperSide;
 use crate::decisions::zk_election;
 use crate::message::Msg;
 use crate::message::migration::{DriverRequest, DriverResponse, MigrationMsg, MigrationZnode, TopicWrite};
+use crate::message::zookeeper::{Watch, ZkResponse};
 use crate::metadata::{PartitionState, Record};
 use crate::state::migration::ControllerKind;
+use crate::terms::ids::{BrokerId, Brokers, ControllerEpoch, Node, Partition, PartitionEpoch};
 use crate::terms::migration::QuorumEpoch;
-use crate::terms::{BrokerId, Brokers, ControllerEpoch, Node, Partition, PartitionEpoch};
 
 /// Runs a handler of ZooKeeper for a broker.
 pub(crate) fn on_event(

@@ -15,8 +15,9 @@ use crate::message::producing::{PartitionBatch, Response};
 use crate::state::log::Log;
 use crate::state::replica::Role;
 use crate::state::sender::Connection;
-use crate::state::{Slot, Value};
-use crate::terms::{Acks, BrokerId, ClientId, Header, Lane, Node, Timer};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerId, ClientId, Node};
+use crate::terms::{Acks, Header, Lane, Timer};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The connection of one producer in a broker.

@@ -12,7 +12,8 @@ use crate::fact::{DiskFact, Fact, Stored};
 use crate::state::log::Log;
 use crate::state::replica::Role;
 use crate::terms::disks::{CheckpointFile, Damage, DiskEffect, FileFault, Position};
-use crate::terms::{Batch, Moment, Offset, Partition, Timer};
+use crate::terms::ids::{Offset, Partition};
+use crate::terms::{Batch, Moment, Timer};
 
 /// Returns the records of a log from its start offset on that fit a condition.
 fn records_where(log: &Log, fits: impl Fn(&Stored) -> bool) -> Vec<Stored> {

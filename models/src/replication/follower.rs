@@ -19,7 +19,8 @@ use crate::rules::{LongerFollower, Rules, TruncateOn, Truncation};
 use crate::state::continuation::NextStep;
 use crate::state::replica::{FetchState, Role};
 use crate::terms::disks::{Damage, DiskEffect};
-use crate::terms::{Batch, BrokerId, Code, LeaderEpoch, Node, Offset, Thread, Timer, UncleanElection, supplied};
+use crate::terms::ids::{BrokerId, LeaderEpoch, Node, Offset};
+use crate::terms::{Batch, Code, Thread, Timer, UncleanElection, supplied};
 
 /// Handles a fetch response. Kafka: `AbstractFetcherThread.processFetchRequest`.
 pub fn on_fetch_response(mut at: PartitionSide<'_>, cx: &mut Context<'_>, from: BrokerId, fetched: &Fetched) {

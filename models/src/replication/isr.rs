@@ -17,7 +17,8 @@ use crate::message::{AlterPartition, Altered, Msg, ProposalId};
 use crate::metadata::Recovery;
 use crate::rules::{FollowerState, HwRecheck, IsrAuthority, IsrOrder, Rules};
 use crate::state::replica::{Leading, Peer, Proposal, Replica, Role};
-use crate::terms::{BrokerEpoch, BrokerId, Brokers, Code, Control, Moment, Node, Timer};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, Node};
+use crate::terms::{Code, Control, Moment, Timer};
 
 /// Handles a follower that has not been caught up for `replica.lag.time.max.ms`. Kafka: `Partition.isFollowerOutOfSync`.
 pub fn on_lag(mut at: PartitionSide<'_>, cx: &mut Context<'_>, follower: BrokerId) {

@@ -13,7 +13,8 @@ use sim_core::Since;
 use super::PartitionSide;
 use crate::Context;
 use crate::state::continuation::{Continuation, NextStep};
-use crate::terms::{BrokerId, Node, Thread, Timer};
+use crate::terms::ids::{BrokerId, Node};
+use crate::terms::{Thread, Timer};
 
 /// Continues the work of a thread.
 pub fn on_continue(mut at: PartitionSide<'_>, cx: &mut Context<'_>, thread: Thread, peer: BrokerId) {

@@ -33,13 +33,11 @@ use crate::fact::{Fact, Stored};
 use crate::message::{Command, Fetch, FetchResult, Fetched, Msg};
 use crate::metadata::PartitionState;
 use crate::rules::{TopicIdentity, Truncation};
-use crate::state::Slot;
 use crate::state::log::{CorruptFile, FileSlice, Log};
 use crate::state::replica::{Peer, Role, Waiting};
-use crate::terms::{
-    Acks, Batch, BrokerId, Brokers, ClientId, Code, Header, LeaderEpoch, Mark, Moment, Node, Offset, Partition,
-    PartitionResult, RecordId, Records, Timer, supplied,
-};
+use crate::state::slots::Slot;
+use crate::terms::ids::{BrokerId, Brokers, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId};
+use crate::terms::{Acks, Batch, Code, Header, Mark, Moment, PartitionResult, Records, Timer, supplied};
 
 /// Handles the batch of a plain producer, which has no sequence numbers. Kafka: `ReplicaManager.appendRecords`.
 pub fn on_produce(mut at: PartitionSide<'_>, cx: &mut Context<'_>, client: ClientId, records: &Records, acks: Acks) {

@@ -1,10 +1,11 @@
 //! A replica's part in an unclean recovery: it reports the end of its log (KIP-966).
 
-use super::{PartitionSide, Role};
+use super::PartitionSide;
 use crate::Context;
 use crate::message::Msg;
 use crate::message::log_info::LogInfo;
-use crate::terms::{LeaderEpoch, Node, Offset};
+use crate::state::replica::Role;
+use crate::terms::ids::{LeaderEpoch, Node, Offset};
 
 /// Handles `GetReplicaLogInfo`.
 ///

@@ -28,8 +28,10 @@ use crate::metadata::Cluster;
 use crate::rules::Rules;
 use crate::state::broker::Image;
 use crate::state::log::Log;
-use crate::state::{Slot, Value};
-use crate::terms::{Batch, BrokerId, Partition};
+use crate::state::replica::Replica;
+use crate::state::slots::{Slot, Value};
+use crate::terms::Batch;
+use crate::terms::ids::{BrokerId, Partition};
 
 pub use follower::{on_fetch_backoff, on_fetch_response, on_fetch_response_lost};
 pub use isr::{on_alter_lane_lost, on_alter_partition_response, on_isr_check, on_isr_retry, on_lag, on_propose};
@@ -47,8 +49,6 @@ pub use relayed::on_relayed;
 pub use remote_reads::{RemoteReadError, read_remote};
 pub use stamped::{Leadership, on_idempotent_produce};
 pub use truncation::{on_offsets_for_leader_epoch, on_offsets_for_leader_epoch_response, on_validate};
-
-pub use crate::state::replica::{FetchState, Following, Leading, Peer, Proposal, Replica, Role, Slice, Waiting};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition on one broker, with the metadata that the broker has applied.

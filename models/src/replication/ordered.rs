@@ -12,8 +12,9 @@ use crate::metadata::{PartitionState, Record};
 use crate::state::broker::{ControllerFence as Allegiance, Image, Life, Stage};
 use crate::state::log::Log;
 use crate::state::replica::{Following, Replica, Role};
-use crate::state::{Slot, Value};
-use crate::terms::{BrokerId, LeaderEpoch, Node, Partition, Timer};
+use crate::state::slots::{Slot, Value};
+use crate::terms::Timer;
+use crate::terms::ids::{BrokerId, LeaderEpoch, Node, Partition};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition on one broker, with the controller epoch that the broker accepts requests from.

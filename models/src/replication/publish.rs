@@ -14,9 +14,10 @@ use crate::rules::{FollowerEnds, HwRecheck, Rules, StrayCleanup, TopicIdentity, 
 use crate::state::broker::{Image, Life, Stage};
 use crate::state::log::Log;
 use crate::state::replica::{FetchState, Following, Leading, Peer, Replica, Role};
-use crate::state::{Slot, Value};
+use crate::state::slots::{Slot, Value};
 use crate::terms::choices::{OLD_CHECKPOINT, UNFLUSHED_BATCHES_LOST};
-use crate::terms::{BrokerId, Brokers, End, LeaderEpoch, Moment, Node, Partition, Thread, Timer};
+use crate::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, Partition};
+use crate::terms::{End, Moment, Thread, Timer};
 
 /// What new metadata means to a partition.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -16,7 +16,8 @@ use crate::message::{FetchResult, Fetched, Msg};
 use crate::rules::Rules;
 use crate::state::log::CorruptFile;
 use crate::state::replica::{Leading, Role, Waiting};
-use crate::terms::{BrokerId, Brokers, ClientId, Code, LeaderEpoch, Node, Partition, Thread, Timer, TopicId};
+use crate::terms::ids::{BrokerId, Brokers, ClientId, LeaderEpoch, Node, Partition, TopicId};
+use crate::terms::{Code, Thread, Timer};
 
 /// Fails a client's delayed produce requests after their timeout. Kafka: `DelayedProduce.onExpiration`.
 ///

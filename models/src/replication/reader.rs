@@ -11,10 +11,11 @@ use crate::metadata::Cluster;
 use crate::rules::RedirectBy;
 use crate::state::log::Log;
 use crate::state::replica::{Replica, Role};
+use crate::state::slots::{Slot, Value};
 use crate::state::tiered::RemoteStore;
-use crate::state::{Slot, Value};
+use crate::terms::Code;
+use crate::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition};
 use crate::terms::tiered::{RemoteStorage, StoreHealth};
-use crate::terms::{BrokerId, Code, LeaderEpoch, Offset, Partition};
 use crate::{Context, World};
 
 /// A replica as a consumer reaches it, with a message of the world or beside it. The controller may have replaced its leader.

@@ -13,7 +13,8 @@ use crate::metadata::PartitionState;
 use crate::rules::{ReadBounds, RedirectBy, RedirectTo};
 use crate::state::replica::{Role, Slice};
 use crate::state::tiered::RemoteStore;
-use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset, Timer};
+use crate::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset};
+use crate::terms::{Code, Timer};
 
 /// Serves a consumer's fetch up to the high watermark. Kafka: `ReplicaManager.readFromLog`, `Partition.fetchRecords`.
 ///

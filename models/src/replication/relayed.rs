@@ -9,7 +9,8 @@ use crate::message::{Msg, Relayed, Sequence};
 use crate::state::log::Log;
 use crate::state::replica::Role;
 use crate::state::tiered::RemoteStore;
-use crate::terms::{ClientId, Code, Node, RecordId, Timer};
+use crate::terms::ids::{ClientId, Node, RecordId};
+use crate::terms::{Code, Timer};
 
 /// Handles a request that `relay` passes on. The response goes to `relay`. A suspended broker ignores the request.
 pub fn on_relayed(at: PartitionSide<'_>, cx: &mut Context<'_>, relay: ClientId, request: Relayed) {

@@ -4,7 +4,8 @@ use core::fmt;
 
 use crate::state::log::Log;
 use crate::state::tiered::{MetadataCache, RemoteStore};
-use crate::terms::{Batch, Code, LeaderEpoch, Offset};
+use crate::terms::ids::{LeaderEpoch, Offset};
+use crate::terms::{Batch, Code};
 
 /// Why a replica cannot read an offset below its local segments.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -6,7 +6,8 @@ use super::PartitionSide;
 use crate::Context;
 use crate::message::{FetchResult, Fetched, Msg};
 use crate::state::continuation::NextStep;
-use crate::terms::{Batch, BrokerId, Code, Node, Thread};
+use crate::terms::ids::{BrokerId, Node};
+use crate::terms::{Batch, Code, Thread};
 
 impl PartitionSide<'_> {
     /// Sends a response, or leaves that to the network thread. Kafka copies the records from the file to the socket without a lock.

@@ -17,7 +17,7 @@ use crate::message::{FetchResult, Fetched, LeaderOffsets};
 use crate::metadata::PartitionState;
 use crate::rules::Rules;
 use crate::state::replica::{FetchSession, FetchState, Role};
-use crate::terms::BrokerId;
+use crate::terms::ids::BrokerId;
 
 /// Whether the session would have omitted this result, after a response with these offsets.
 pub(super) fn is_omitted(result: &FetchResult, ignored: Option<LeaderOffsets>) -> bool {

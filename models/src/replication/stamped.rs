@@ -8,7 +8,8 @@ use crate::config::Flush;
 use crate::decisions::producers;
 use crate::state::log::Log;
 use crate::state::replica::Role;
-use crate::terms::{Acks, Batch, BrokerId, ClientId, Code, Header, LeaderEpoch, Offset, Partition, RecordId, Stamp};
+use crate::terms::ids::{BrokerId, ClientId, LeaderEpoch, Offset, Partition, RecordId};
+use crate::terms::{Acks, Batch, Code, Header, Stamp};
 use crate::{Context, World};
 
 /// A replica in the role of a leader, as the coordinator on it sees it. The controller may have replaced it.

@@ -10,10 +10,10 @@ use crate::Context;
 use crate::fact::{Fact, Stored};
 use crate::message::{EpochEnd, Msg};
 use crate::rules::{TruncateOn, Truncation};
-use crate::state::log::Log;
+use crate::state::log::{LocalSegments, Log};
 use crate::state::replica::{FetchState, Role};
-use crate::state::tiered::LocalSegments;
-use crate::terms::{BrokerId, ClientId, Code, LeaderEpoch, Node, Offset};
+use crate::terms::Code;
+use crate::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset};
 
 /// Whether one truncation is enough. Kafka: `OffsetTruncationState.truncationCompleted`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -260,7 +260,7 @@ impl PartitionSide<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::terms::RecordId;
+    use crate::terms::ids::RecordId;
 
     fn log(batches: &[(u32, u32)]) -> Log {
         let mut log = Log::default();

@@ -12,7 +12,8 @@ use crate::coordinator::group::member::Member;
 use crate::coordinator::txn::Producer;
 use crate::fact::Polled;
 use crate::message::coordination::Turn;
-use crate::terms::{BrokerId, ClientId, LeaderEpoch, Mark, Offset, Partition, RecordId};
+use crate::terms::Mark;
+use crate::terms::ids::{BrokerId, ClientId, LeaderEpoch, Offset, Partition, RecordId};
 
 /// A client that works with several partitions, or with a coordinator.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -10,7 +10,8 @@ use super::host::Host;
 use crate::message::zk_control::Sender;
 use crate::metadata::Cluster;
 use crate::rules::Rules;
-use crate::terms::{BrokerEpoch, ControllerEpoch, Directory, Disk, Timer};
+use crate::terms::ids::{BrokerEpoch, ControllerEpoch, Directory};
+use crate::terms::{Disk, Timer};
 
 /// The state of a broker's process and disk, without its logs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -10,9 +10,8 @@ use super::application::Application;
 use super::sender::Sender;
 use crate::config::{ClientKind, Config, Wants};
 use crate::message::{Command, Msg};
-use crate::terms::{
-    Acks, BrokerId, Brokers, ClientId, Code, LeaderEpoch, Offset, Partition, RecordId, Records, Timer, TopicId,
-};
+use crate::terms::ids::{BrokerId, Brokers, ClientId, LeaderEpoch, Offset, Partition, RecordId, TopicId};
+use crate::terms::{Acks, Code, Records, Timer};
 
 /// The first producer id of a workload. Brokers give lower ones to the producers of commands.
 const WORKLOAD_IDS: i64 = 1_000_000;

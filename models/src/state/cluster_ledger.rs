@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::excuses::Failures;
 use crate::fact::{Ending, Polled, Progress};
-use crate::terms::{ClientId, GroupIndex, Node, Offset, Partition, RecordId};
+use crate::terms::ids::{ClientId, GroupIndex, Node, Offset, Partition, RecordId};
 
 /// The commits of members and of transactional producers.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -7,8 +7,9 @@ use serde::{Deserialize, Serialize};
 
 use super::tiered::{RemoteSegment, SegmentId, StoredSegment};
 use crate::message::Fetched;
+use crate::terms::Thread;
+use crate::terms::ids::{BrokerId, LeaderEpoch, Offset};
 use crate::terms::tiered::Deletion;
-use crate::terms::{BrokerId, LeaderEpoch, Offset, Thread};
 
 /// An interrupted thread.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
-use crate::terms::{BrokerId, Brokers, Offset};
+use crate::terms::ids::{BrokerId, Brokers, Offset};
 
 /// Outstanding confirmations of controlled shutdowns.
 ///

@@ -9,7 +9,8 @@ use sim_core::Instant;
 
 use crate::coordinator::{RequestId, group, txn};
 use crate::message::coordination::{Marking, Turn, Verification};
-use crate::terms::{BrokerId, ClientId, GroupIndex, LeaderEpoch, Mark, Offset, Partition, TransactionIndex};
+use crate::terms::Mark;
+use crate::terms::ids::{BrokerId, ClientId, GroupIndex, LeaderEpoch, Offset, Partition, TransactionIndex};
 
 /// The coordinator on a replica. It has a state only while the replica has the role of a leader.
 ///

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::log::Log;
 use crate::metadata::DirectoryIds;
 use crate::terms::disks::{BackupId, CheckpointFile, DirectoryIndex};
-use crate::terms::{BrokerEpoch, Directory, Partition};
+use crate::terms::ids::{BrokerEpoch, Directory, Partition};
 
 /// The directories of `log.dirs`. A broker has this state only if it has several, or since a fault has hit its only one.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -13,7 +13,8 @@ use serde::{Deserialize, Serialize};
 use super::promises::{Commitment, Copies, Promises};
 use super::silent_damage::SilentDamage;
 use crate::fact::{Limit, Stored};
-use crate::terms::{BrokerId, Brokers, Choice, LeaderEpoch, Offset, RecordId};
+use crate::terms::Choice;
+use crate::terms::ids::{BrokerId, Brokers, LeaderEpoch, Offset, RecordId};
 
 /// The premise under which Kafka may lose a committed record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::levels::Release;
-use crate::terms::BrokerEpoch;
+use crate::terms::ids::BrokerEpoch;
 
 /// The program of a node, and its effects that outlast a process. A run without upgrades keeps the default.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -12,7 +12,8 @@ use crate::levels::Levels;
 use crate::message::log_info::LogInfo;
 use crate::message::upgrade::RegisterBroker;
 use crate::metadata::Cluster;
-use crate::terms::{BrokerEpoch, BrokerId, LeaderEpoch, Partition, Timer};
+use crate::terms::Timer;
+use crate::terms::ids::{BrokerEpoch, BrokerId, LeaderEpoch, Partition};
 
 /// State of the controller.
 ///

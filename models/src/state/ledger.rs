@@ -13,7 +13,8 @@ pub use super::promises::{Commitment, Copies, Promise, Promises};
 use crate::config::Config;
 use crate::fact::{DiskFact, Fact, Stored};
 use crate::terms::disks::DiskEffect;
-use crate::terms::{Acks, BrokerId, Brokers, Choice, LeaderEpoch, Node, Offset, Partition, RecordId};
+use crate::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, RecordId};
+use crate::terms::{Acks, Choice};
 
 /// The promises about all partitions.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
@@ -301,7 +302,7 @@ impl Ledger {
 mod tests {
     use super::*;
     use crate::rules::Features;
-    use crate::terms::{ClientId, TopicId};
+    use crate::terms::ids::{ClientId, TopicId};
 
     const P: Partition = Partition(0);
     const M1: Stored = stored(0, 1);

@@ -15,14 +15,13 @@ use sim_core::{File, Journal, SmallVec, Tear, Trust};
 
 use super::sums::{Derived, LogSums};
 use crate::terms::disks::Damage;
-use crate::terms::{LeaderEpoch, Offset, RecordId, Records, TopicId};
+use crate::terms::ids::{LeaderEpoch, Offset, RecordId, TopicId};
+use crate::terms::{Batch, Records};
 
 pub use files::FileSlice;
 pub(crate) use recovery::{FailedSnapshot, LoadFailure, Startup};
 pub use segment_file::{CorruptFile, FileEntry, Index, SegmentFile};
 pub use segments::{LocalSegment, LocalSegments, TextFile};
-
-pub use crate::terms::Batch;
 
 /// A partition's log on one broker. Kafka: `UnifiedLog`, `LeaderEpochFileCache`.
 ///

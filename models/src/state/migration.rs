@@ -10,8 +10,8 @@ use super::broker::{Image, Life};
 use crate::config::Config;
 use crate::message::migration::{DriverRequest, LogPosition, MigrationZnode, TopicWrite};
 use crate::metadata::Cluster;
+use crate::terms::ids::{BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Partition, TopicId};
 use crate::terms::migration::{Mode, QuorumEpoch, Step};
-use crate::terms::{BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Partition, TopicId};
 
 /// The two kinds of controllers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

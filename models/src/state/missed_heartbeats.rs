@@ -4,7 +4,8 @@
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
-use crate::terms::{BrokerId, Silence};
+use crate::terms::Silence;
+use crate::terms::ids::BrokerId;
 
 /// Brokers whose heartbeats are blocked, or have not arrived again since.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -26,5 +26,3 @@ mod sums;
 pub mod tiered;
 pub mod zk;
 pub mod zookeeper;
-
-pub use slots::{Links, Slot, Value};

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use super::log::Log;
 use super::sums::{CommittedSum, Derived};
 use crate::fact::Stored;
-use crate::terms::{Acks, BrokerId, Brokers, Choice, LeaderEpoch, Offset, RecordId, TopicId};
+use crate::terms::ids::{BrokerId, Brokers, LeaderEpoch, Offset, RecordId, TopicId};
+use crate::terms::{Acks, Choice};
 
 /// The copies behind a promise, and the disks that have lost theirs.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

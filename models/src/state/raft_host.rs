@@ -12,12 +12,15 @@ use super::kraft::Controller;
 use crate::config::Config;
 use crate::config::roster::Voters;
 use crate::consensus::net;
+use crate::consensus::raft::ledger::Ledger;
+use crate::consensus::raft::member::Member;
 use crate::consensus::raft::rules::VoterIdentity;
-use crate::consensus::raft::{self, Log, Member};
+use crate::consensus::raft::{self, Log};
 use crate::message::{Msg, Standing};
 use crate::metadata::Cluster;
+use crate::terms::ids::{BrokerEpoch, BrokerId, Offset, Partition};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
-use crate::terms::{BrokerEpoch, BrokerId, Mark, Offset, Partition, Silence, Timer};
+use crate::terms::{Mark, Silence, Timer};
 
 /// Without a clock: number of elections that a member can start without spending budget after it has lost its leader.
 pub(crate) const PATIENCE: u8 = 3;
@@ -221,7 +224,7 @@ impl QuorumController {
 pub struct Committed {
     pub cluster: Cluster,
     /// Leaders of each epoch, and the committed entries.
-    pub ledger: raft::Ledger,
+    pub ledger: Ledger,
 }
 
 impl Committed {
@@ -229,7 +232,7 @@ impl Committed {
     pub fn new(config: &Config) -> Self {
         Self {
             cluster: Cluster::empty(config),
-            ledger: raft::Ledger::default(),
+            ledger: Ledger::default(),
         }
     }
 }

@@ -10,9 +10,8 @@ use super::continuation::{Continuation, NextStep};
 use super::tiered::RemoteLogManager;
 use crate::message::{LeaderOffsets, ProposalId};
 use crate::metadata::Recovery;
-use crate::terms::{
-    BrokerEpoch, BrokerId, Brokers, ClientId, LeaderEpoch, Offset, PartitionEpoch, RecordId, Thread, Timer,
-};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, ClientId, LeaderEpoch, Offset, PartitionEpoch, RecordId};
+use crate::terms::{Thread, Timer};
 
 /// The state of a broker in one partition.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

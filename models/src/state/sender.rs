@@ -7,10 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::coordinator::txn::Producer;
 use crate::message::producing::{Record, Then};
-use crate::terms::{
-    BatchTimer, BrokerId, Brokers, Code, LeaderEpoch, Partition, PartitionResult, RecordId, Records, Stamp, TopicId,
-    TopicIndex,
-};
+use crate::terms::ids::{BrokerId, Brokers, LeaderEpoch, Partition, RecordId, TopicId, TopicIndex};
+use crate::terms::{BatchTimer, Code, PartitionResult, Records, Stamp};
 
 /// A producer of one topic. Kafka: `KafkaProducer`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

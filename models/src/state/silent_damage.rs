@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::fact::Stored;
 use crate::terms::disks::Damage;
-use crate::terms::{BrokerId, LeaderEpoch, Offset, RecordId};
+use crate::terms::ids::{BrokerId, LeaderEpoch, Offset, RecordId};
 
 /// The damage so far. A broker that fetches a record again stays listed, because nothing tells Kafka that it has to.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -8,7 +8,7 @@ use core::ops::Range;
 use serde::{Deserialize, Serialize};
 use sim_core::{Queue, SmallVec};
 
-use super::broker::{ControllerFence, Life};
+use super::broker::{ControllerFence, Image, Life};
 use super::client::Client;
 use super::coordinator::{Coordinator, Purgatory};
 use super::ensemble::{Agreed, ZkServer, ZkSession};
@@ -27,10 +27,10 @@ use crate::consensus::{net, zab};
 use crate::message::Msg;
 use crate::metadata::Cluster;
 use crate::rules::IsrAuthority;
+use crate::terms::faults::Faults;
+use crate::terms::ids::{BrokerId, ClientId, Node, Partition, ServerId};
 use crate::terms::members::NodeId;
-use crate::terms::{BrokerId, ClientId, Control, Faults, Lane, Node, Partition, ServerId};
-
-pub use super::broker::Image;
+use crate::terms::{Control, Lane};
 
 /// Names of slots, in canonical order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

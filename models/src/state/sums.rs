@@ -4,10 +4,10 @@
 use core::cmp::Ordering;
 use core::hash::{Hash, Hasher};
 
-use sim_core::SmallVec;
-use sim_core::digest::{Digest, slot_mix};
+use sim_core::{Digest, SmallVec, slot_mix};
 
-use crate::terms::{Batch, LeaderEpoch, Offset, RecordId};
+use crate::terms::Batch;
+use crate::terms::ids::{LeaderEpoch, Offset, RecordId};
 
 /// A value that is derived from the rest of the state. It is ignored when states are compared or hashed.
 #[derive(Clone, Copy, Debug, Default)]

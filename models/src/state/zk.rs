@@ -12,7 +12,8 @@ use crate::message::zk_control::Fate;
 use crate::message::zookeeper::{Stored, Write};
 use crate::message::{AlterPartition, Command, ProposalId};
 use crate::metadata::{Assignment, Cluster, PartitionState, Record};
-use crate::terms::{BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Partition, Timer, TopicIndex};
+use crate::terms::Timer;
+use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, ControllerEpoch, LeaderEpoch, Partition, TopicIndex};
 
 /// The controller component of a broker. It is active while the broker owns `/controller`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

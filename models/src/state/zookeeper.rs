@@ -7,7 +7,8 @@ use super::missed_heartbeats::MissedHeartbeats;
 use crate::config::Config;
 use crate::message::zookeeper::Watch;
 use crate::metadata::{Cluster, PartitionState};
-use crate::terms::{BrokerEpoch, BrokerId, ControllerEpoch, Partition, Silence, Timer, TopicIndex, TopicSettings};
+use crate::terms::ids::{BrokerEpoch, BrokerId, ControllerEpoch, Partition, TopicIndex};
+use crate::terms::{Silence, Timer, TopicSettings};
 
 /// The ensemble as a single tree. Every request is one transaction, and reads always return the latest state.
 ///

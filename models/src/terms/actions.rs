@@ -5,15 +5,15 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::disks::{DirectoryChange, DirectoryIndex, DiskEvent, FileFault};
-use super::ids::in_trace;
+use super::ids::{
+    BrokerEpoch, BrokerId, ClientId, ControllerId, GroupIndex, LeaderEpoch, Node, Partition, RecordId, ServerId,
+    TopicIndex, TransactionIndex, in_trace,
+};
 use super::members::{Epoch, NodeId, Waiting};
 use super::migration::MigrationTimer;
 use super::threads::Thread;
 use super::tiered::TierTimer;
-use super::{
-    BrokerEpoch, BrokerId, ClientId, ControllerId, GroupIndex, Lane, LeaderEpoch, Node, Partition, PartitionResult,
-    RecordId, ServerId, TopicIndex, TopicSettings, TransactionIndex,
-};
+use super::{Lane, PartitionResult, TopicSettings};
 
 /// How a process ends.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -164,8 +164,8 @@ pub(crate) mod in_trace {
 
     /// The same form for each id of a list.
     pub(crate) mod list {
-        use super::super::Brokers;
         use super::{BrokerId, Deserialize, Deserializer, Serializer, Stored};
+        use crate::terms::ids::Brokers;
 
         pub(crate) fn serialize<S: Serializer>(ids: &Brokers, serializer: S) -> Result<S::Ok, S::Error> {
             serializer.collect_seq(ids.iter().map(|id| Stored(id.0)))

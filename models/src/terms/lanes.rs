@@ -4,7 +4,8 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Partition, members};
+use super::ids::Partition;
+use super::members;
 
 /// The connections between two nodes. Each is FIFO; there is no order between them.
 ///

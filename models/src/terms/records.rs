@@ -7,7 +7,8 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
-use super::{BrokerId, Code, GroupIndex, LeaderEpoch, Offset, Partition, RecordId, TransactionIndex};
+use super::Code;
+use super::ids::{BrokerId, GroupIndex, LeaderEpoch, Offset, Partition, RecordId, TransactionIndex};
 use crate::coordinator::{group, txn};
 
 /// Record ids in the order of one batch.

@@ -5,8 +5,8 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use super::ids::{LeaderEpoch, Offset};
 use super::threads::Thread;
-use super::{LeaderEpoch, Offset};
 
 /// Whether a topic uses the remote store.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -8,7 +8,8 @@ use crate::levels::Release;
 use crate::message::upgrade::UpgradeMsg;
 use crate::message::{Msg, RequestedState};
 use crate::state::broker::Stage;
-use crate::terms::{Node, Timer};
+use crate::terms::Timer;
+use crate::terms::ids::Node;
 
 impl LifeSide<'_> {
     /// Installs the release of the next process.

@@ -3,7 +3,7 @@
 use crate::Context;
 use crate::control::kraft::{Batch, ControllerSide};
 use crate::metadata::{PartitionChange, PartitionState};
-use crate::terms::Brokers;
+use crate::terms::ids::Brokers;
 
 impl ControllerSide<'_> {
     /// With ELR, an unclean restart removes even the last member of an ISR. So this member has to be remembered as the last leader.

@@ -6,7 +6,8 @@ use crate::fact::Fact;
 use crate::levels::{Feature, Levels, Release, check_update};
 use crate::message::upgrade::{UpdateFeatures, UpgradeCommand};
 use crate::metadata::{Record, UpgradeFact, UpgradeRecord};
-use crate::terms::{Code, Node, TopicSettings};
+use crate::terms::ids::Node;
+use crate::terms::{Code, TopicSettings};
 
 impl ControllerSide<'_> {
     /// Executes a command of an operator.

@@ -9,7 +9,8 @@ use sim_core::Since;
 use crate::Context;
 use crate::replication::PartitionSide;
 use crate::state::replica::Role;
-use crate::terms::{BrokerId, Brokers, Moment, Timer};
+use crate::terms::ids::{BrokerId, Brokers};
+use crate::terms::{Moment, Timer};
 
 impl PartitionSide<'_> {
     /// Returns the followers outside the ISR that hold the high watermark back.

@@ -16,8 +16,9 @@ use crate::message::upgrade::UpgradeMsg;
 use crate::metadata::{Cluster, Record};
 use crate::rules::Rules;
 use crate::state::host::{Format, Host};
+use crate::terms::ids::Node;
 use crate::terms::members::Epoch;
-use crate::terms::{Code, Node, Timer};
+use crate::terms::{Code, Timer};
 
 /// The first release with `controller.quorum.auto.join.enable`.
 const AUTO_JOIN: Release = Release::new(4, 2);

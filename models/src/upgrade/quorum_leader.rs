@@ -8,12 +8,12 @@ use crate::control::kraft::ControllerSide;
 use crate::control::raft_host::ActiveSide;
 use crate::fact::Fact;
 use crate::levels::Feature;
-use crate::message::Command;
-use crate::message::Msg;
 use crate::message::raft::{Content, Entry, VoterKey};
 use crate::message::upgrade::{UpdateFeatures, UpgradeCommand, UpgradeMsg};
+use crate::message::{Command, Msg};
 use crate::metadata::UpgradeFact;
-use crate::terms::{BrokerId, Code, ControllerId, Node};
+use crate::terms::Code;
+use crate::terms::ids::{BrokerId, ControllerId, Node};
 
 impl ActiveSide<'_> {
     /// Writes the release of this active controller, unless the metadata has it.

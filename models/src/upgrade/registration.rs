@@ -9,7 +9,8 @@ use crate::levels::{Feature, Levels, Release, metadata_version};
 use crate::message::Msg;
 use crate::message::upgrade::{RegisterBroker, UpgradeMsg};
 use crate::metadata::{BrokerState, LogRecord, Record, UpgradeFact, UpgradeRecord};
-use crate::terms::{BrokerEpoch, BrokerId, Code, ControllerId, Node, Timer};
+use crate::terms::ids::{BrokerEpoch, BrokerId, ControllerId, Node};
+use crate::terms::{Code, Timer};
 
 impl ControllerSide<'_> {
     /// Handles a request of a broker.

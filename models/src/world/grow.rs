@@ -13,8 +13,9 @@ use crate::message::migration::{DriverResponse, MigrationMsg};
 use crate::message::zookeeper::ZkResponse;
 use crate::state::broker::Life;
 use crate::state::slots::{self, Part};
-use crate::state::{Slot, Value};
-use crate::terms::{BrokerEpoch, BrokerId, Disk, Lane, Node};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Node};
+use crate::terms::{Disk, Lane};
 use crate::{Kafka, World};
 
 impl Grow for Kafka {

@@ -6,8 +6,8 @@ use core::fmt;
 
 use sim_core::words::grouped;
 
-use crate::state::Value;
 use crate::state::log::Log;
+use crate::state::slots::Value;
 use crate::terms::ids::COUNTER_MAX;
 
 /// A counter that grows with the length of a run.

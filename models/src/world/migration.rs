@@ -6,9 +6,9 @@ use crate::World;
 use crate::state::migration::{
     ControllerKind, DriverState, MigratingBroker, MigrationDriver, MigrationNodes, MigrationState, MigrationStatus,
 };
+use crate::state::slots::{Slot, Value};
 use crate::state::zookeeper::ZooKeeper;
-use crate::state::{Slot, Value};
-use crate::terms::BrokerId;
+use crate::terms::ids::BrokerId;
 
 /// The slots of a migration.
 pub struct MigrationView<'w> {

@@ -11,10 +11,12 @@ use crate::fact::Fact;
 use crate::message::{Command, Msg};
 use crate::metadata::Cluster;
 use crate::state::client::{Client, Work};
-use crate::state::{Slot, Value, slots};
+use crate::state::slots::{self, Slot, Value};
+use crate::terms::faults::Fault;
+use crate::terms::ids::Node;
 use crate::terms::migration::MigrationTimer;
 use crate::terms::tiered::TierTimer;
-use crate::terms::{Control, Event, Fault, Lane, Local, Mark, Moment, Node, Timer};
+use crate::terms::{Control, Event, Lane, Local, Mark, Moment, Timer};
 use crate::{Kafka, Stage, World};
 
 impl Model for Kafka {

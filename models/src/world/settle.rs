@@ -7,10 +7,13 @@ use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Input, Offer, Recorded, Scratch};
 
 use super::start_state::{self, Preparation};
-use crate::config::{Config, Roster};
+use crate::config::Config;
+use crate::config::roster::Roster;
 use crate::message::Command;
-use crate::state::{Slot, Value};
-use crate::terms::{Event, Fault, Faults, Node, TopicIndex};
+use crate::state::slots::{Slot, Value};
+use crate::terms::Event;
+use crate::terms::faults::{Fault, Faults};
+use crate::terms::ids::{Node, TopicIndex};
 use crate::{Kafka, World};
 
 /// Upper bound of the actions that a scenario of the permitted size needs to settle.

@@ -19,13 +19,12 @@ use crate::config::{Config, PartitionStart, TimeModel};
 use crate::fact::{Fact, Stored};
 use crate::message::Command;
 use crate::metadata::{PartitionState, Recovery};
-use crate::state::log::{Batch, Log};
+use crate::state::log::Log;
 use crate::state::replica::{FetchState, Following, Peer, Replica, Role};
-use crate::state::{Slot, Value};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, RecordId};
 use crate::terms::migration::{MigrationCommand, Step};
-use crate::terms::{
-    Acks, BrokerId, Brokers, Control, Election, End, Event, LeaderEpoch, Node, Offset, Partition, RecordId, Timer,
-};
+use crate::terms::{Acks, Batch, Control, Election, End, Event, Timer};
 use crate::{Kafka, World};
 
 /// A cluster that is being prepared, with or without a clock.

@@ -4,11 +4,9 @@ use std::fmt;
 use std::num::ParseIntError;
 use std::str::FromStr;
 
-use serde::{Deserialize, Serialize};
-
-pub use models::terms::ids::BrokerId;
 /// Kafka's `node.id` of a broker or a controller. A broker and a controller with the same id share a process.
 pub use models::terms::ids::BrokerId as NodeId;
+use serde::{Deserialize, Serialize};
 
 /// Number of a partition within its topic, from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]

@@ -1,6 +1,7 @@
 //! Spreads the nodes of a scenario over racks, and sets the number of its controllers.
 
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_tools::ids::NodeId;
 
 /// Racks are named by letters.
 pub const RACKS_MAX: usize = 26;

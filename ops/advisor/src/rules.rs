@@ -1,8 +1,8 @@
 //! Gives the small cluster of a trial the rules of a user's cluster, and names the parts that it leaves out.
 
-use sim_formats::scenario::migration::Phase;
+use models::terms::migration::Phase;
+use sim_core::words::truncated_list;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_text::input::spelling::listed;
 use sim_tools::coverage::{self, Gap};
 use sim_tools::deployment::{Instance, Process, Storage};
 use sim_tools::tools::view::TopicView;
@@ -54,14 +54,14 @@ pub fn untried_mechanisms(base: &Scenario, topics: &[TopicView]) -> Vec<Gap> {
         .collect();
     if !tiered.is_empty() {
         gaps.push(Gap {
-            name: format!("the remote segments of {}", listed(&tiered, NAMES_MAX)),
+            name: format!("the remote segments of {}", truncated_list(&tiered, NAMES_MAX)),
             reason: "this command tries only the local logs of tiered topics".to_owned(),
         });
     }
     let ephemeral = ephemeral(base);
     if !ephemeral.is_empty() {
         gaps.push(Gap {
-            name: format!("the ephemeral storage of {}", listed(&ephemeral, EPHEMERAL_MAX)),
+            name: format!("the ephemeral storage of {}", truncated_list(&ephemeral, EPHEMERAL_MAX)),
             reason: "each replaced pod or container starts with an empty disk, which this command does not try for the metadata of the controllers, nor for each kind of stop".to_owned(),
         });
     }
@@ -90,7 +90,7 @@ pub fn take_ignored_unclean(base: &Scenario, topics: &mut [TopicView]) -> Option
     (!names.is_empty()).then(|| {
         format!(
             "KRaft ignores {UNCLEAN}=true up to 3.8. It takes effect with 3.9, and can then lose records of {}.",
-            listed(&names, NAMES_MAX)
+            truncated_list(&names, NAMES_MAX)
         )
     })
 }

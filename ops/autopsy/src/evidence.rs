@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use models::metadata::PartitionChange;
 use models::terms::ids::BrokerId;
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use crate::bounded;
 use crate::record::DirectoryId;

@@ -44,10 +44,10 @@ pub mod watch;
 pub mod world;
 
 pub use answer::{
-    Answer, Cause, Certainty, Decision, Election, LostRecords, Node, NodeState, Quorum, QuorumState, Restart,
-    StoryLine, Trouble, Verdict,
+    Answer, Decision, Election, LostRecords, Node, NodeState, Quorum, QuorumState, Restart, StoryLine, Trouble, Verdict,
 };
 pub use fact::Basis;
 pub use history::History;
+pub use offsets::{Cause, Certainty};
 pub use read::{DecodedBatch, Error, Options, contradiction, decode_batches, decode_record, is_history};
 pub use time::Time;

@@ -3,7 +3,7 @@
 use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::{BrokerId, Brokers};
 use serde_json::Value;
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use crate::time::Time;
 

@@ -149,7 +149,7 @@ fn the_shell_accepts_each_command_of_the_stored_answers() {
             ""
         };
         let output = shell.run(
-            &sim_shell::commands(&format!("{line}{segment}"), false)[0],
+            &sim_shell::notes::commands(&format!("{line}{segment}"), false)[0],
             &mut terminal,
         );
         assert!(output.is_understood, "{line}\n{:?}", output.lines);

@@ -9,7 +9,7 @@ use std::path::Path;
 use autopsy::{Answer, Cause, History, Options, Time, Verdict};
 use bytes::BytesMut;
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 const TOPIC: TopicId = TopicId(0xabcdef << 64);
 

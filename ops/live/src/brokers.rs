@@ -2,7 +2,7 @@
 
 use kafka_protocol::messages::{BrokerId as Id, DescribeClusterRequest, MetadataRequest, MetadataResponse};
 use kafka_protocol::protocol::StrBytes;
-use sim_tools::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use sim_tools::tools::endpoints::Endpoint;
 
 use crate::client::Client;

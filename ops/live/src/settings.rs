@@ -6,7 +6,7 @@ use kafka_protocol::messages::DescribeConfigsRequest;
 use kafka_protocol::messages::describe_configs_request::DescribeConfigsResource;
 use kafka_protocol::messages::describe_configs_response::DescribeConfigsResult;
 use kafka_protocol::protocol::StrBytes;
-use sim_tools::ids::BrokerId;
+use models::terms::ids::BrokerId;
 use sim_tools::tools::view::{ConfigEntry, MIN_INSYNC_REPLICAS};
 
 use crate::client::Client;

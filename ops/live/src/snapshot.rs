@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use models::terms::ids::BrokerId;
 use sim_advisor::import::{Files, Form, ImportResult};
 use sim_formats::scenario::schema::Scenario;
-use sim_tools::ids::BrokerId;
 use sim_tools::tools::endpoints::{self, Endpoint};
 use sim_tools::tools::pasted::{self, PastedTopic};
 use sim_tools::tools::view::TopicView;

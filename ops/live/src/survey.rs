@@ -19,12 +19,11 @@ use std::collections::BTreeMap;
 use std::time::Instant;
 
 use kafka_protocol::messages::{ApiKey, ApiVersionsResponse, DescribeQuorumRequest, ListPartitionReassignmentsRequest};
-use models::rules::FeatureRelease;
+use models::rules::{ControlPlane, FeatureRelease};
+use models::terms::ids::BrokerId;
+use sim_core::words::truncated_list;
 use sim_formats::preset::{INTER_BROKER_PROTOCOL, preset_of};
 use sim_search::in_order::map_in_order;
-use sim_text::input::spelling::listed;
-use sim_tools::ids::BrokerId;
-use sim_tools::tools::ControlPlane;
 use sim_tools::tools::features::METADATA_VERSION;
 
 use crate::brokers::{self, Brokers};
@@ -290,7 +289,7 @@ impl Snapshot {
         }
         for (why, ids) in missing.into_values() {
             let noun = if ids.len() == 1 { "broker" } else { "brokers" };
-            let subject = format!("the settings of {noun} {}", listed(&ids, NAMES_MAX));
+            let subject = format!("the settings of {noun} {}", truncated_list(&ids, NAMES_MAX));
             self.note(Part::BrokerSettings, &subject, Err(why.clone()));
         }
     }

@@ -8,7 +8,8 @@ use kafka_protocol::messages::{
     BrokerId as Id, DescribeTopicPartitionsRequest, ListPartitionReassignmentsRequest, TopicName,
 };
 use kafka_protocol::protocol::StrBytes;
-use sim_tools::ids::{BrokerId, PartitionIndex, TopicId};
+use models::terms::ids::BrokerId;
+use sim_tools::ids::{PartitionIndex, TopicId};
 use sim_tools::tools::Dialect;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::view::{PartitionView, Reassignment, TopicView};

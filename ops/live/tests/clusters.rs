@@ -9,8 +9,9 @@ use kafka_protocol::messages::{
     ApiKey, ApiVersionsResponse, DescribeConfigsResponse, DescribeQuorumResponse, DescribeTopicPartitionsRequest,
     DescribeTopicPartitionsResponse, MetadataRequest,
 };
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_live::{ALLOWED_CHECKS, ALLOWED_REQUESTS, ClientConfig, Part, Snapshot};
+use sim_tools::ids::NodeId;
 use sim_tools::tools::endpoints;
 use sim_tools::tools::pasted::{self, ElrColumns};
 use wire::{Cluster, Options};

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER, plane, releases};
 use scenarios::builtin::traces;
 use scenarios::diagnosis::known::Status;
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_core::words::joined;
 use sim_formats::scenario::changes::{is_switch, switch_in, switch_of};
@@ -13,7 +14,7 @@ use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::Scenario;
 
 use super::entry::Entry;
-use crate::words::{Words, release, say, verbatim};
+use crate::words::{release, say, verbatim};
 
 /// Switches and topic settings with their values.
 pub(super) type Changes = BTreeMap<String, ConfigValue>;

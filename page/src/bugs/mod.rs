@@ -17,14 +17,16 @@ mod tour;
 use models::rules::plane;
 use scenarios::diagnosis::known::Status;
 use scenarios::findings::Finding;
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_explain::causality::Outcome;
 
 use crate::viewer::Size;
-use crate::viewer::browse::{self, Conclusion, Excerpt, TitledRun};
+use crate::viewer::browse::{self, Conclusion, Excerpt};
 use crate::viewer::captions::Mood;
+use crate::viewer::film::TitledRun;
 use crate::viewer::scene::Position;
-use crate::words::{Words, release, say};
+use crate::words::{release, say};
 use entry::{Entry, Group, Row};
 use fix::{Fix, Origin, is_withdrawn, listed_changes};
 use runs::{Comparison, FixedRun, compare, differences, is_altered};

@@ -2,8 +2,9 @@
 
 use checker::quiescence::{Alone, Order, let_alone};
 use models::Kafka;
-use models::terms::actions::Event;
+use models::terms::Event;
 use scenarios::diagnosis::answer::story::Story;
+use scenarios::lab::Words;
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Scratch};
 use sim_explain::causality::{AlternativeRules, Causality, Finding, Judge, Outcome, explain, under};
@@ -18,7 +19,7 @@ use super::fix::{Changes, Fix};
 use super::steps::{KeyStep, key_steps};
 use crate::viewer::browse::first_lost;
 use crate::viewer::footage::{Footage, trace_footage, trace_partition};
-use crate::words::{Words, verbatim};
+use crate::words::verbatim;
 
 /// The property that fails while brokers are down, although its harm shows only when they are back.
 const LASTING_OUTAGE: &str = "partition-recovers";

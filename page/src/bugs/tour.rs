@@ -1,6 +1,7 @@
 //! Draws one picture for each numbered step of a ranked finding, beside the same moment with its fix.
 
 use scenarios::findings::Finding;
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_cluster::play::play_recorded;
 use sim_cluster::{AfterViolation, Entry as Logged};
@@ -15,13 +16,13 @@ use super::entry::Entry;
 use super::fix::Fix;
 use super::runs;
 use crate::session::parse_scenario;
-use crate::viewer::browse::{Beat, Excerpt, TitledRun, cameras, first_lost};
+use crate::viewer::browse::{Beat, Excerpt, cameras, first_lost};
 use crate::viewer::captions::{self, Mood};
 use crate::viewer::draw::{Axis, Framing, Layer, Size};
-use crate::viewer::film::Film;
+use crate::viewer::film::{Film, TitledRun};
 use crate::viewer::footage::Footage;
 use crate::viewer::scene::Position;
-use crate::words::{Words, release, say, verbatim};
+use crate::words::{release, say, verbatim};
 
 /// A script cannot let a response overtake the metadata, so this finding has a trace, with the action that ends each step but the last.
 const TRACED: (&str, &str, [usize; 5]) = (

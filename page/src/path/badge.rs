@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::terms::ids::BrokerId;
+use scenarios::lab::Words;
 use serde::Deserialize;
 use sim_explain::stream::Program;
 
@@ -10,7 +11,7 @@ use crate::viewer::captions::{self, Mood, duration};
 use crate::viewer::film::{Camera, Film};
 use crate::viewer::footage::Footage;
 use crate::viewer::scene::{Position, Scene};
-use crate::words::{Words, say, subject};
+use crate::words::{say, subject};
 
 /// The subject of a badge. Brokers are numbers, and records are their values.
 #[derive(Clone, Debug, Deserialize)]

@@ -12,13 +12,15 @@ use super::goal::{Goal, Moment, Searched};
 use super::schema::{Act, Prediction, ScriptStep, SurvivalRow, script};
 #[cfg(not(target_arch = "wasm32"))]
 use crate::viewer::animation;
-use crate::viewer::browse::{Beat, TitledRun, cameras};
+use scenarios::lab::Words;
+
+use crate::viewer::browse::{Beat, cameras};
 use crate::viewer::captions::duration;
 use crate::viewer::draw::{Axis, Framing, Layer, Size};
-use crate::viewer::film::{Camera, Film};
+use crate::viewer::film::{Camera, Film, TitledRun};
 use crate::viewer::footage::{Footage, Hue};
 use crate::viewer::scene::Position;
-use crate::words::{Words, say, verbatim};
+use crate::words::{say, verbatim};
 
 /// Steps of two runs that are closer than this happen in one beat, in microseconds.
 const SAME_TIME_US: u64 = 20_000;

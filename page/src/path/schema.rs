@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use scenarios::lab::Playing;
+use scenarios::lab::{Playing, Words};
 use serde::{Deserialize, Serialize};
 use sim_formats::scenario::event::Event;
+use sim_formats::scenario::ron_options;
 use sim_formats::scenario::schema::Acks;
-use sim_formats::scenario::syntax::ron_options;
 
 use super::badge::Badge;
 use super::goal::{Claim, Goal};
 use crate::viewer::draw::Layer;
-use crate::words::Words;
 
 pub const LESSON_COUNT: usize = 11;
 /// Links name a lesson and a step by their numbers, so a new lesson or step goes behind the existing ones.

@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::World;
 use models::config::Config;
-use models::state::log::{Batch, Log};
+use models::state::log::Log;
 use models::state::slots::{Slot, Value};
+use models::terms::Batch;
 use models::terms::ids::{BrokerId, Offset, Partition};
-use models::{World, authority};
+use models::world::authority;
 use serde_json::{Value as Json, json};
 use sim_cluster::state::{life, log};
 use sim_cluster::view::{Seen, View, dialect, quorum_text};

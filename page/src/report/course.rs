@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use models::message::Lane;
 use models::state::slots::Slot;
+use models::terms::Lane;
 use models::terms::ids::Node;
 use sim_core::Action;
 use sim_explain::causality::{Causality, Cause, principal};

@@ -3,8 +3,8 @@
 use models::config::Config;
 use models::message::Command;
 use models::state::slots::Slot;
-use models::terms::actions::{BatchTimer, CoordinatorTimer, Event, Timer};
 use models::terms::ids::{BrokerId, Node};
+use models::terms::{BatchTimer, CoordinatorTimer, Event, Timer};
 use sim_core::Action;
 use sim_explain::narrate::Step;
 

@@ -3,8 +3,9 @@
 use std::ops::Range;
 
 use super::input::TraceInput;
-use crate::viewer::browse::{TitledRun, axis, cameras, shoot_step};
+use crate::viewer::browse::{axis, cameras, shoot_step};
 use crate::viewer::draw::{Framing, Size};
+use crate::viewer::film::TitledRun;
 use crate::viewer::footage::{Footage, trace_footage, trace_partition};
 use crate::viewer::{Film, animation};
 use crate::words::{release, verbatim};

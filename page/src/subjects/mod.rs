@@ -5,13 +5,12 @@ mod terms;
 use std::cmp::Reverse;
 use std::sync::LazyLock;
 
-use scenarios::lab::{ALL, LabFiles};
+use scenarios::lab::{ALL, LabFiles, Words};
 use serde::Serialize;
 
 pub use self::terms::is_korean;
 use self::terms::{stems, terms};
 use crate::path::script;
-use crate::words::Words;
 
 const QUESTIONS: &str = include_str!("questions.txt");
 /// Scores are in thousandths of a good match. Below this one, a subject shares only a minor word with the question.

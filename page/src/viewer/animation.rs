@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::ops::Range;
 
+use scenarios::lab::Words;
+
 use super::captions::Mood;
 use super::draw::{Font, Svg, Tone};
 use super::film::{Film, Reel, Shot};
 use crate::html::escaped;
-use crate::words::Words;
 
 const STYLE: &str = include_str!("../../assets/viewer/picture.css");
 /// The part of a picture's time in which messages fly, in milliseconds.

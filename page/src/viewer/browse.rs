@@ -2,15 +2,14 @@
 
 use std::ops::Range;
 
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_explain::stream::Fact;
 
 use super::captions::Mood;
 use super::draw::{Axis, Framing, Layout, Size};
-pub(crate) use super::film::TitledRun;
-use super::film::{Camera, Film};
+use super::film::{Camera, Film, TitledRun};
 use super::scene::Position;
-use crate::words::Words;
 
 /// Number of moments of one response. A page asks again for earlier or later ones.
 pub(crate) const BEATS_MAX: usize = 120;

@@ -1,11 +1,11 @@
 //! Words the steps and the state of a scene, in English and Korean.
 
 use checker::losses::CopyLossCause;
-use models::decisions::partition_change::Choice;
-use models::terms::actions::{Event, Timer};
 use models::terms::ids::{BrokerId, Node};
+use models::terms::{Choice, Event, Timer};
+use scenarios::lab::Words;
 use serde::Serialize;
-use sim_core::words::joined;
+use sim_core::words::{joined, plural};
 use sim_explain::steps::ReplicaRole;
 use sim_explain::stream::availability::Writes;
 use sim_explain::stream::{Cause, Fact, Field, Message, Party, State, Step};
@@ -13,7 +13,7 @@ use sim_explain::stream::{Cause, Fact, Field, Message, Party, State, Step};
 use super::footage::Footage;
 use super::scene::{Scene, is_group_change};
 use super::{disk_captions, tier_captions};
-use crate::words::{Words, plural, say, sentences, subject, verbatim};
+use crate::words::{say, sentences, subject, verbatim};
 
 /// Number of sentences about one step.
 const SENTENCES_MAX: usize = 3;

@@ -3,9 +3,10 @@
 use checker::damage::effect_clause;
 use models::terms::disks::{DirectoryChange, DiskEffect, DiskEvent, FileFault};
 use models::terms::ids::BrokerId;
+use scenarios::lab::Words;
 use sim_explain::stream::Directories;
 
-use crate::words::{Words, say, subject};
+use crate::words::{say, subject};
 
 /// Describes a fault or its end. The fact that follows says which file a fault has hit.
 pub fn event(broker: BrokerId, event: DiskEvent) -> Words {

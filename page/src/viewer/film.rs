@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use models::message::Lane;
+use models::terms::Lane;
 use models::terms::ids::{BrokerId, LeaderEpoch, Node};
+use scenarios::lab::Words;
 use serde::Serialize;
 use sim_explain::stream::Party;
 
@@ -11,7 +12,6 @@ use super::captions::{self, Mood};
 use super::draw::{self, Axis, Framing, Layout, MemberTile, Row};
 use super::footage::{Band, Footage, Hue};
 use super::scene::{Position, Scene};
-use crate::words::Words;
 
 /// The distinct values of one kind. The JSON is their list, and a value is named by its place in it.
 #[derive(Clone, Debug, Default, Serialize)]

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use checker::losses::Reason;
 use checker::properties::{self, Losses};
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
 use serde::Serialize;
 use sim_cluster::timeline::{Group, Track, shortened};
@@ -18,7 +18,7 @@ use sim_explain::stream::{
 };
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_tools::tools::release::KafkaRelease;
+use sim_tools::tools::KafkaRelease;
 
 use super::consumers::{self, Consumer, GroupOffset};
 use super::scene::{Position, Scene, is_group_change, position_of, servers_down_after};

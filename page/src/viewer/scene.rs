@@ -4,10 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::damage::Flaws;
 use checker::losses::{CopyLossCause, LostCopy};
-use models::decisions::partition_change::Choice;
-use models::terms::actions::Event;
 use models::terms::disks::{Damage, DiskEffect, FileFault};
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
+use models::terms::{Choice, Event};
 use sim_explain::steps::{LeaderState, ProcessStage, ProcessState, ReplicaRole, ReplicaState};
 use sim_explain::stream::availability::Writes;
 use sim_explain::stream::{

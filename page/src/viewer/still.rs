@@ -1,8 +1,8 @@
 //! Takes the picture of some runs at one time, for a page whose clock runs.
 
-use super::browse::{Beat, Excerpt, TitledRun, cameras};
+use super::browse::{Beat, Excerpt, cameras};
 use super::draw::{Axis, Framing, Size};
-use super::film::Film;
+use super::film::{Film, TitledRun};
 use super::scene::Position;
 
 /// The resolution of the page's clock, which rounds down.

@@ -1,11 +1,12 @@
 //! Words the steps of tiered storage and the state of the remote store, in English and Korean.
 
-use models::terms::BrokerId;
+use models::terms::ids::BrokerId;
 use models::terms::tiered::TierFact;
+use scenarios::lab::Words;
 use sim_core::words::joined;
 use sim_explain::stream::RemoteTier;
 
-use crate::words::{Words, say, subject};
+use crate::words::{say, subject};
 
 pub fn event(broker: BrokerId, event: TierFact) -> Words {
     let who = subject(format!("브로커 {broker}"));

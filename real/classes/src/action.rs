@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use models::message::Command;
-use models::terms::disks::LogCommand;
-use models::terms::disks::{DirectoryIndex, DiskEvent};
-use models::terms::{BrokerId, ClientId, Fault, Node, Offset, Partition};
+use models::terms::disks::{DirectoryIndex, DiskEvent, LogCommand};
+use models::terms::faults::Fault;
+use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
 use serde::{Deserialize, Serialize};
 use sim_formats::build::{MIN_ISR, UNCLEAN};
 use sim_formats::scenario::event::AdminCommand;

@@ -1,6 +1,6 @@
 //! What each event of the JVM changes in the state of a cluster.
 
-use models::terms::{BrokerId, Node, Partition};
+use models::terms::ids::{BrokerId, Node, Partition};
 
 use crate::cluster::{Call, CallStage, Cluster, Ending, PendingId, Replica, Session, Stage};
 use crate::event::Event;

@@ -2,7 +2,8 @@
 
 use models::config::{ClientKind, Config, ProducerConfig, Reset, Wants};
 use models::fact::Fact;
-use models::terms::{Acks, BrokerId, ClientId, LeaderEpoch, Offset, Partition, RecordId, Records, TopicId};
+use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Offset, Partition, RecordId, TopicId};
+use models::terms::{Acks, Records};
 
 use crate::cluster::{Call, CallStage};
 

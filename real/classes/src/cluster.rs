@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::config::Config;
 use models::fact::Stored;
 use models::metadata::{BrokerState, PartitionState};
+use models::terms::TopicSettings;
 use models::terms::disks::{DiskEvent, FileFault, Position, TextFault};
-use models::terms::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, PartitionEpoch, TopicSettings};
+use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, PartitionEpoch};
 
 use crate::action::{Action, Batches, Link, Timer};
 use crate::disks::Disks;

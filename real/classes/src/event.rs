@@ -5,10 +5,8 @@ use std::str::{FromStr, Split};
 
 use models::fact::Stored;
 use models::metadata::{BrokerState, PartitionState, Recovery};
-use models::terms::{
-    BrokerId, Brokers, ClientId, LeaderEpoch, Node, Offset, Partition, PartitionEpoch, RecordId, TopicSettings,
-    UncleanElection,
-};
+use models::terms::ids::{BrokerId, Brokers, ClientId, LeaderEpoch, Node, Offset, Partition, PartitionEpoch, RecordId};
+use models::terms::{TopicSettings, UncleanElection};
 
 use crate::Error;
 use crate::action::{Api, Link, Timer};

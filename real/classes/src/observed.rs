@@ -4,7 +4,8 @@ use models::World;
 use models::config::Config;
 use models::fact::{Fact, Stored};
 use models::state::slots::Value;
-use models::terms::{BrokerId, ClientId, Node, Offset, Partition, RecordId, Records};
+use models::terms::Records;
+use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition, RecordId};
 use sim_formats::trace::Violated;
 
 use crate::Error;

@@ -2,7 +2,8 @@
 
 use models::config::Config;
 use models::message::Command;
-use models::terms::{BrokerId, Election, Listed, Node, Offset, Partition, TopicIndex, UncleanElection};
+use models::terms::ids::{BrokerId, Listed, Node, Offset, Partition, TopicIndex};
+use models::terms::{Election, UncleanElection};
 use sim_formats::build::{MIN_ISR, UNCLEAN};
 
 use crate::action::{Action, ControllerTask, Setting, Timer};

@@ -1,6 +1,6 @@
 //! The end of a run: all faults end, messages arrive in their order, and timers fire until the cluster is at rest.
 
-use models::terms::Node;
+use models::terms::ids::Node;
 
 use crate::Error;
 use crate::action::{Action, ControllerTask};

@@ -3,13 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use checker::properties::{no_silent_skip, reads_catch_up};
-use models::config::{Balance, ClientKind, Config, Control, Creation, TimeModel};
+use models::config::{Balance, ClientKind, Config, Creation, TimeModel};
 use models::message::Command;
 use models::rules::defects::DEFECTS;
-use models::settle::settled;
 use models::state::slots::Value;
 use models::terms::disks::LogCommand;
-use models::terms::{Election, Fault, TopicIndex, UncleanElection};
+use models::terms::faults::Fault;
+use models::terms::ids::TopicIndex;
+use models::terms::{Control, Election, UncleanElection};
+use models::world::settle::settled;
 use scenarios::diagnosis::known::Known;
 use serde_json::json;
 use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN, build};

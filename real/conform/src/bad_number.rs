@@ -1,7 +1,8 @@
 //! The output of Kafka's tools for a flag whose value is no number, based on their source.
 
 use sim_tools::command::Words;
-use sim_tools::tools::{KafkaRelease, Release, ToolOutput};
+use sim_tools::tools::output::ToolOutput;
+use sim_tools::tools::{KafkaRelease, Release};
 
 /// Returns the output of a tool that cannot parse a number. It sends no request that changes something.
 ///

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::str::FromStr;
 
-use sim_formats::recording::{NodeId, Process};
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
 
 use super::plain::MASK;
 

@@ -6,7 +6,8 @@
 
 use std::collections::BTreeSet;
 
-use sim_formats::recording::{PartitionState, TopicPartition};
+use sim_formats::recording::PartitionState;
+use sim_tools::ids::TopicPartition;
 
 use super::align::cheapest_steps;
 use super::cells::Kind;
@@ -133,7 +134,7 @@ fn unwritten(seen: &Seen<'_>, state: &PartitionState, i: usize, j: usize) -> boo
 
 #[cfg(test)]
 mod tests {
-    use sim_formats::recording::LeaderEpoch;
+    use sim_tools::ids::LeaderEpoch;
 
     use super::super::cells::Kinds;
     use super::*;

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use models::coordinator::group::assignor::Library;
 use sim_formats::recording::{
-    Content, DiskLine, Folder, NodeId, NumberedRecord, RecordCounts, Recording, TopicPartition, records_text,
-    results_text,
+    Content, DiskLine, Folder, NumberedRecord, RecordCounts, Recording, records_text, results_text,
 };
-use sim_tools::groups::Library;
+use sim_tools::ids::{NodeId, TopicPartition};
 use sim_tools::tools::output::comma_list;
 
 use super::cells::{Kind, Row, Thing};

@@ -3,7 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use sim_formats::recording::{LeaderEpoch, PartitionState};
+use sim_formats::recording::PartitionState;
+use sim_tools::ids::LeaderEpoch;
 
 use super::cells::Kind;
 use super::changes::Seen;

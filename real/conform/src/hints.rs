@@ -6,19 +6,21 @@ mod timeouts;
 
 use std::collections::BTreeMap;
 
-pub use outputs::ToolOutcome;
 use sim_core::Span;
 use sim_formats::recording::{
-    Block, ClientRun, Content, Disk, Leader, LeaderEpoch, LogRecord, MetadataRecord, Mode, NodeId, Observed, Offset,
-    PartitionState, ProduceResult, Recording, ToolRun, TopicPartition, shorten,
+    Block, ClientRun, Content, Disk, LogRecord, MetadataRecord, Mode, Observed, PartitionState, Recording, ToolRun,
+    shorten,
 };
+use sim_tools::command::ProduceResult;
 use sim_tools::command::client::{ClientCommand, Produce};
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
-use sim_tools::ids::PartitionIndex;
+use sim_tools::ids::{Leader, LeaderEpoch, NodeId, Offset, PartitionIndex, TopicPartition};
 use sim_tools::tools::reassign::Row as Target;
 
 use super::cells::{Thing, node_of};
 use super::history::{History, history, records};
+
+pub use outputs::ToolOutcome;
 use outputs::{PartitionRow, ends, listed, outcome, partition_rows, proposed, refused_connections};
 
 /// The random choices of a recording, in order. The model asks for each one when it has to choose.

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use sim_formats::recording::{
-    Content, Disk, Leader, LeaderEpoch, MetadataRecord, PartitionState, RecordKey, Recording, TopicPartition,
-};
+use sim_formats::recording::{Content, Disk, MetadataRecord, PartitionState, RecordKey, Recording};
+use sim_tools::ids::{Leader, LeaderEpoch, TopicPartition};
 
 /// Partition by partition, every state in order.
 pub(crate) type History = BTreeMap<TopicPartition, Vec<PartitionState>>;

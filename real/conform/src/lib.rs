@@ -28,7 +28,4 @@ pub use cells::{Kind, Kinds, Thing};
 pub use hints::{Copying, Hints, ToolOutcome};
 pub use report::{Difference, FileReport, Loss, NotCompared, NotUnderstood, Report};
 pub use run::{cells, conform, not_modelled};
-pub use sim_formats::preset::{DisabledRule, Preset};
 pub use simulated::{Blueprint, RecordingGuide, SimulatedCluster, StateChange};
-
-pub use sim_cluster::NotModelled;

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 use sim_formats::recording::{Exit, ToolRun};
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::cells::{Kind, Row, Thing};
 use super::plain::{masked, plain};

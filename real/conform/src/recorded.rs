@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use sim_formats::recording::{
-    Block, ClientRun, Content, Disk, MetadataRecord, Observed, PartitionState, Process, Recording, ToolRun,
-    TopicPartition,
+    Block, ClientRun, Content, Disk, MetadataRecord, Observed, PartitionState, Recording, ToolRun,
 };
+use sim_tools::deployment::Process;
+use sim_tools::ids::TopicPartition;
 
 use super::cells::{Kind, Row, Thing, node_of};
 use super::changes::Seen;

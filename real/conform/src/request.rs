@@ -1,11 +1,12 @@
 //! Finds the nodes, topics, groups and clients that the commands of a recording name.
 
 use serde_json::Value;
-use sim_formats::recording::{ClientRun, Exit, Head, Input, NodeId, ToolRun};
-use sim_formats::scenario::event::Transacting;
+use sim_formats::recording::{ClientRun, Exit, Head, ToolRun};
 use sim_tools::command::client::ClientCommand;
+use sim_tools::command::steps::Transacting;
 use sim_tools::command::tools::ToolCall;
-use sim_tools::command::{Command, Words};
+use sim_tools::command::{Command, Input, Words};
+use sim_tools::ids::NodeId;
 
 use super::cells::Thing;
 use super::tally::Touched;

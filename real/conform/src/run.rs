@@ -15,10 +15,10 @@ use std::collections::BTreeMap;
 use sim_cluster::{Goal, NotModelled, Reply, SentRecords, Ticket};
 use sim_core::Span;
 use sim_formats::preset::Preset;
-use sim_formats::recording::{
-    Block, ClientRun, Content, Disk, Exit, Head, Observed, Process, ProduceResult, Recording, ToolRun,
-};
+use sim_formats::recording::{Block, ClientRun, Content, Disk, Exit, Head, Observed, Recording, ToolRun};
+use sim_tools::command::ProduceResult;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
+use sim_tools::deployment::Process;
 
 use super::cells::{Kind, Kinds, Thing, node_of};
 use super::disk_rows::has_disk_lines;

@@ -1,7 +1,8 @@
 //! Results of clients and contents of disks, as rows.
 
 use serde_json::Value;
-use sim_formats::recording::{Batch, EpochEntry, Fields, MetadataRecord, NodeId, Offset, RecordKey, TopicPartition};
+use sim_formats::recording::{Batch, EpochEntry, Fields, MetadataRecord, RecordKey};
+use sim_tools::ids::{NodeId, Offset, TopicPartition};
 use sim_tools::tools::output::comma_list;
 
 use super::cells::{Kind, Row, Thing};
@@ -152,8 +153,9 @@ pub(crate) fn truncation_of(text: &str) -> Option<(TopicPartition, Offset)> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn a_truncation_is_read_from_the_line_of_the_fetcher() {

@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use sim_formats::scenario::event::{ConsumerChange, Transacting};
-use sim_tools::command::client::{ClientCommand, Properties, RECORD_KEY};
+use sim_tools::command::client::{ClientCommand, RECORD_KEY};
+use sim_tools::command::steps::{ConsumerChange, Transacting};
+use sim_tools::command::tools::values::Properties;
 
 use super::Cluster;
 use super::text::quoted;

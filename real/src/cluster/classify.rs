@@ -4,8 +4,7 @@ use bytes::Bytes;
 use kafka_protocol::messages::{ApiKey, BrokerHeartbeatRequest, FetchRequest, RequestHeader};
 use kafka_protocol::protocol::{Decodable, HeaderVersion, Message};
 use serde::{Deserialize, Serialize};
-use sim_formats::recording::NodeId;
-use sim_tools::ids::TopicId;
+use sim_tools::ids::{NodeId, TopicId};
 
 use super::Listener;
 

@@ -3,10 +3,11 @@
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use sim_formats::recording::{Isolation, TopicPartition, shorten};
-use sim_formats::scenario::event::Transacting;
+use sim_formats::recording::shorten;
 use sim_tools::command::client::{ClientCommand, Produce};
-use sim_tools::tools::ToolOutput;
+use sim_tools::command::steps::{Isolation, Transacting};
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::output::ToolOutput;
 
 use super::text::{list, quoted};
 use super::{Cluster, Listener};

@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 use autopsy::decode_batches;
 use bytes::Bytes;
 use kafka_protocol::records::Record;
-use sim_formats::recording::{TopicPartition, shorten};
+use sim_formats::recording::shorten;
+use sim_tools::ids::TopicPartition;
 
 use crate::Error;
 use crate::cache::entries;

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use sim_formats::recording::{NodeId, TopicPartition};
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use super::guard::stays_inside;
 use super::{Cluster, disk};

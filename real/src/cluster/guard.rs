@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::path::{Component, Path};
 
 use sim_classes::untrusted::{is_harmless, is_own_class};
-use sim_formats::recording::NodeId;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::tools::flags_of;
 use sim_tools::command::{Command, Words};
+use sim_tools::ids::NodeId;
 
 /// The flags whose value is an address.
 pub(super) const ADDRESSES: [&str; 4] = [

@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 use std::sync::{Arc, OnceLock};
 
 use serde_json::{Value, json};
-use sim_formats::recording::Process;
+use sim_tools::deployment::Process;
 
 use super::host::Host;
 use super::simulation::Simulation;

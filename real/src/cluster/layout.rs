@@ -5,8 +5,9 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use models::levels::Mode as NodeMode;
-use sim_formats::recording::{Head, Mode, NodeId};
+use models::terms::migration::Mode as NodeMode;
+use sim_formats::recording::{Head, Mode};
+use sim_tools::ids::NodeId;
 use tempfile::TempDir;
 
 use super::faults::{Disks, FIRST_DIRECTORY, directory_names};

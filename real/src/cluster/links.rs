@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use sim_formats::recording::Process;
 use sim_tools::command::process::LinkChange;
+use sim_tools::deployment::Process;
 
 use super::Cluster;
 use super::simulation::nanos;

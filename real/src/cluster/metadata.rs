@@ -9,8 +9,7 @@ use std::path::{Path, PathBuf};
 use autopsy::record::{PartitionRecord, Record};
 use autopsy::{decode_batches, decode_record};
 use serde_json::Value;
-use sim_formats::recording::{NodeId, TopicPartition};
-use sim_tools::ids::TopicId;
+use sim_tools::ids::{NodeId, TopicId, TopicPartition};
 
 use super::text::list;
 

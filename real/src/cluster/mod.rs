@@ -46,11 +46,13 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use sim_formats::recording::{Head, Mode, NodeId, Process, Version};
+use sim_formats::recording::{Head, Mode, Version};
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_tools::command::Command;
 use sim_tools::command::inspect::{Inspect, Target};
-use sim_tools::tools::ToolOutput;
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use self::agent::Agent;
 pub use self::applications::Observable;

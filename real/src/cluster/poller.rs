@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 
 use kafka_protocol::messages::MetadataResponse;
-use sim_formats::recording::NodeId;
+use sim_tools::ids::NodeId;
 
 use super::host::{Endpoint, Host};
 use super::{Transcript, list, requests};

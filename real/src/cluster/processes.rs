@@ -4,9 +4,10 @@ use std::fs;
 use std::time::Duration;
 
 use serde_json::json;
-use sim_formats::recording::{NodeId, Process, TopicPartition};
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
-use sim_tools::tools::ToolOutput;
+use sim_tools::deployment::Process;
+use sim_tools::ids::{NodeId, TopicPartition};
+use sim_tools::tools::output::ToolOutput;
 
 use super::jvm::Server;
 use super::{Cluster, Listener, Metadata, disk, list, requests};

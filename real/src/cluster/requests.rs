@@ -20,7 +20,7 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
 use sim_formats::names::error_name;
-use sim_formats::recording::{NodeId, TopicPartition};
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use super::host::Endpoint;
 

@@ -4,7 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use models::terms::tiered::StoreHealth;
-use sim_formats::recording::{Head, TopicPartition};
+use sim_formats::recording::Head;
+use sim_tools::ids::TopicPartition;
 
 use crate::Error;
 

@@ -4,10 +4,11 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use serde_json::json;
-use sim_formats::recording::{Mode, NodeId};
+use sim_formats::recording::Mode;
 use sim_tools::command::tools::ToolCall;
 use sim_tools::command::{Input, Words};
-use sim_tools::tools::ToolOutput;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use super::guard::{ADDRESSES, without_address};
 use super::{Cluster, Listener, list};

@@ -1,8 +1,10 @@
 //! `.upgrade`: restarts a node with the jars of another release, or with the settings of another mode.
 
-use models::levels::{Mode, Program, Release};
-use sim_formats::recording::{NodeId, Process};
-use sim_tools::tools::ToolOutput;
+use models::levels::{Program, Release};
+use models::terms::migration::Mode;
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use super::{Cluster, Runtime};
 use crate::{Error, Kafka};

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::json;
 use sim_formats::recording::Mode;
 use sim_tools::command::znodes::ZnodeChange;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::Cluster;
 use crate::Error;

@@ -5,7 +5,7 @@ use models::terms::disks::{
     BackupId, Cut, Damage, DirectoryChange, DiskEvent, FileFault, IndexEntry, Position, TextFault,
 };
 use models::terms::ids::BrokerId;
-use sim_formats::recording::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 use super::plan::Act;
 

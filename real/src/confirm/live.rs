@@ -4,12 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use sim_formats::recording::{Isolation, Mode, NodeId, Process, ProduceResult, TopicPartition};
+use sim_formats::recording::Mode;
 use sim_formats::scenario::migration::Migration;
-use sim_tools::command::Command;
 use sim_tools::command::client::{ClientCommand, Produce};
 use sim_tools::command::process::ProcessCommand;
-use sim_tools::ids::Offset;
+use sim_tools::command::steps::Isolation;
+use sim_tools::command::{Command, ProduceResult};
+use sim_tools::deployment::Process;
+use sim_tools::ids::{NodeId, Offset, TopicPartition};
 
 use super::TestCluster;
 use super::of_trace::LAG_MS;

@@ -1,14 +1,13 @@
 //! Plans the messages of a trace that the relay passes one by one: writes, fetches and ISR proposals.
 
 use models::fact::Fact;
-use models::message::{Acks, FetchResult, Msg, RequestedState};
+use models::message::{FetchResult, Msg, RequestedState};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicId};
-use models::terms::{Mark, PartitionResult};
+use models::terms::{Acks, Mark, PartitionResult, Timer};
 use sim_core::{Action, Op};
 use sim_explain::narrate::{Step, metadata_change};
-use sim_formats::recording::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 use super::of_trace::{LAG_MS, Link, ModelState, Planner, wait};
 use super::plan::{Act, FetchPosition, Subject, state};

@@ -35,7 +35,7 @@ pub mod plan;
 use serde::Serialize;
 
 pub use self::live::{LiveCluster, Timeouts};
-pub use self::plan::Plan;
+use self::plan::Plan;
 use self::plan::{Act, Step, Subject, Symptom};
 use crate::cluster::host::Host;
 use crate::{Error, WaitLimit};

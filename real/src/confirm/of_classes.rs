@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::{ClientKind, Config};
 use models::fact::Fact;
-use models::message::{Command as Given, Election};
+use models::message::Command as Given;
+use models::terms::Election;
 use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId};
 use sim_classes::action::{Action, Api, ControllerTask, Link, Timer};
 use sim_classes::cluster::{Call, CallStage, Cluster, PendingId, Session, Stage};

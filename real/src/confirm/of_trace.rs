@@ -2,27 +2,27 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::config::{Config, Control, UncleanElection};
+use models::config::Config;
 use models::fact::Fact;
 use models::levels::Release;
 use models::message::upgrade::UpgradeMsg;
-use models::message::{Command as Given, Election, Msg};
+use models::message::{Command as Given, Msg};
 use models::metadata::{Cluster, PartitionState, UpgradeFact};
 use models::state::broker::{Life, Stage};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
 use models::terms::disks::{DirectoryChange, DiskEvent};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId, TopicId, TopicIndex};
-use models::{authority_of, authority_slot};
+use models::terms::{Control, Election, Event, Timer, UncleanElection};
+use models::world::{authority_of, authority_slot};
 use sim_core::{Action, Span};
 use sim_explain::narrate::{self, ReplayedTrace, metadata_change, short};
 use sim_formats::names::name;
-use sim_formats::recording::TopicPartition;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{TraceFile, Violated};
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Words};
+use sim_tools::ids::TopicPartition;
 
 use super::plan::{Act, AdminRequest, ENSEMBLE, FetchPosition, Plan, Step, Subject, Symptom, state};
 use super::{Obstacle, disks, levels};

@@ -15,9 +15,10 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
-use sim_formats::recording::{Mode, NodeId, TopicPartition};
+use sim_formats::recording::Mode;
 use sim_tools::command::Command;
 use sim_tools::command::process::ProcessCommand;
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use crate::cluster::relay::{Admission, Reply};
 use crate::cluster::{ConnectionChange, DiskFault, Observable, check_mode, guard};
@@ -491,7 +492,7 @@ pub(crate) mod state {
 /// Stores a partition as its name.
 mod text {
     use serde::{Deserialize, Deserializer, Serializer, de};
-    use sim_formats::recording::TopicPartition;
+    use sim_tools::ids::TopicPartition;
 
     pub fn serialize<S: Serializer>(partition: &TopicPartition, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_str(partition)

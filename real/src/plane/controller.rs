@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 
 use models::config::Config;
 use models::fact::Fact;
-use models::message::{Code, Msg, Standing};
+use models::message::{Msg, Standing};
 use models::state::kraft::Controller;
 use models::state::slots::{Slot, Value};
-use models::terms::Control;
 use models::terms::ids::Node;
+use models::terms::{Code, Control};
 use models::{Kafka, World};
 use serde::{Deserialize, Serialize};
 use sim_core::trace::Decision;
@@ -54,7 +54,7 @@ impl<'c> Runs<'c> {
                 Error::new("the control plane stands for a single KRaft controller, and this scenario has none");
             return Err(error.help("write `control: Kraft(controllers: [101])`, or leave out the scenario"));
         }
-        let initial = models::settle::settled(config).into_values();
+        let initial = models::world::settle::settled(config).into_values();
         Ok(Self { config, initial })
     }
 

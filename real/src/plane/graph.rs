@@ -9,9 +9,8 @@ use models::state::slots::Value;
 use models::terms::ids::Node;
 use models::{Kafka, World};
 use rustc_hash::{FxBuildHasher, FxHashSet};
-use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
-use sim_core::{Offer, Scratch};
+use sim_core::{ChoiceEnumerator, Offer, Scratch};
 
 use super::controller::{Runs, controller};
 use super::request::Step;

@@ -6,9 +6,8 @@ use models::config::{Config, Creation};
 use models::message::{AlterPartition, Command, Msg, RequestedState};
 use models::metadata::{Cluster, Recovery};
 use models::state::kraft::Controller;
-use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, Node, Partition, TopicIndex};
-use models::terms::{Election, TopicSettings, UncleanElection};
+use models::terms::{Election, Timer, TopicSettings, UncleanElection};
 use serde::Serialize;
 use sim_core::Input;
 

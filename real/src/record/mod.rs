@@ -16,13 +16,14 @@ pub mod repeat;
 
 use std::time::Duration;
 
-use sim_formats::recording::{NodeId, Process};
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::Machine;
 use sim_shell::terminal::{Pause, is_quick};
 use sim_tools::command::Command;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
-use sim_tools::tools::ToolOutput;
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use crate::cluster::{Cluster, Runtime};
 use crate::{Error, WaitLimit};

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use scenarios::diagnosis::answer::{
-    self, Answer, Cause, Doubt, Exit, Expected, Extent, Harm, Origin, Verdict, Violation,
-};
+use checker::properties::Harm;
+use scenarios::diagnosis::answer::{self, Answer, Cause, Doubt, Exit, Expected, Extent, Origin, Verdict, Violation};
 use scenarios::diagnosis::survey::ALLOWABLE;
 use sim_core::words::counted;
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
@@ -12,8 +11,8 @@ use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 use super::outcome::{LoggedException, Outcome};
 use super::script::Played;
 use super::setup::Setup;
-use crate::confirm::plan::Symptom;
-use crate::confirm::{Confirmation, Plan};
+use crate::confirm::Confirmation;
+use crate::confirm::plan::{Plan, Symptom};
 
 const NO_HARM: &str = "no record is lost, duplicated or reordered, and the cluster recovers";
 /// A run of storms usually has hundreds.

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use sim_formats::build::model_acks;
-use sim_formats::scenario::event::Isolation;
-use sim_formats::scenario::schema::{Client, IN_FLIGHT_MAX, Reset, Scenario, TransactionEnd, Wants};
+use sim_formats::scenario::producer::IN_FLIGHT_MAX;
+use sim_formats::scenario::schema::{Client, Reset, Scenario, TransactionEnd, Wants};
+use sim_tools::command::steps::Isolation;
 use sim_tools::groups::Protocol;
 
 /// A process with a producer, a consumer, or both.

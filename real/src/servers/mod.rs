@@ -40,7 +40,8 @@ pub use self::script::{PartitionState, Played, Storms};
 pub use self::setup::Setup;
 use crate::cluster::simulation::Simulation;
 use crate::cluster::{Cluster, Runtime};
-use crate::confirm::{Confirmation, LiveCluster, Plan, Timeouts, drive_on};
+use crate::confirm::plan::Plan;
+use crate::confirm::{Confirmation, LiveCluster, Timeouts, drive_on};
 use crate::{Error, Kafka, WaitLimit};
 
 /// The name and the text of the scenario for a search without one, if storms cannot run or the user gives other faults.

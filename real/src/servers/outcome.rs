@@ -2,15 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use scenarios::diagnosis::answer::{Allowed, Harm};
+use checker::properties::Harm;
+use scenarios::diagnosis::answer::Allowed;
 use scenarios::diagnosis::known::{self, Known};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use sim_formats::recording::{NodeId, Process};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Command;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::tools::Tool;
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
 use sim_tools::tools::election::ElectionType;
 
 /// A harm that a client can see, or an alarm of a server.

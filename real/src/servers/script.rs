@@ -4,17 +4,19 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use checker::properties::Harm;
 use models::terms::tiered::StoreHealth;
-use scenarios::diagnosis::answer::Harm;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use sim_core::rng::{Purpose, Stream};
-use sim_formats::recording::{NodeId, Process, ProduceResult, TopicPartition};
-use sim_formats::scenario::event::{ConsumerChange, Event};
+use sim_core::{Purpose, Stream};
+use sim_formats::scenario::event::Event;
 use sim_text::input::time_span::TimeSpan;
-use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::command::steps::ConsumerChange;
+use sim_tools::command::{Command, ProduceResult};
+use sim_tools::deployment::Process;
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use super::outcome::Happened;
 use super::{Journal, LoggedException, Outcome, Servers, Setup};

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use checker::shrink::{Experiment, shrink_keeping_faults};
-use models::terms::Fault::{
+use models::terms::faults::Fault::{
     self, Admin, Cut, CutOneWay, Expiry, Kill, Late, Pause, Power, PowerAll, Reset, Snapshot, Stop, Store, Wipe,
 };
 use serde::Deserialize;
 use serde_json::{Value, json};
-use sim_core::rng::{Purpose, Stream};
+use sim_core::{Purpose, Stream};
 use sim_formats::scenario::event::{AdminCommand, Event};
 use sim_text::input::time_span::TimeSpan;
 

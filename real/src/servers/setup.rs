@@ -3,17 +3,19 @@
 use std::collections::BTreeSet;
 
 use models::config::TimeModel;
-use models::state::{Slot, Value};
-use models::terms::BrokerId;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::BrokerId;
 use scenarios::diagnosis::answer::Allowed;
 use sim_formats::build::{ClusterSetup, build, model_acks};
-use sim_formats::recording::{Head, Mode, NodeId, Process, TopicPartition};
+use sim_formats::recording::{Head, Mode};
 use sim_formats::scenario::event::{Disk, Event};
 use sim_formats::scenario::load::event_to_ron;
 use sim_formats::scenario::schema::{Control, Expectation, Scenario, Start};
 use sim_tools::command::client::{ClientCommand, Produce};
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::{Command, Words};
+use sim_tools::deployment::Process;
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use super::clients::{Application, applications, assignor_class};
 use super::outcome::{Happened, allowed_loss};

@@ -2,17 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use models::config::{Config, Control};
-use sim_formats::recording::{NodeId, Process, ProduceResult, TopicPartition};
+use models::config::Config;
+use models::terms::Control;
 use sim_formats::scenario::event::AdminCommand;
 use sim_steps::judge::Run;
 use sim_steps::pattern::{ANY_RECORD, Change, Clause, Condition, Event, IsrSize, Listing, Who};
 use sim_steps::{Steps, is_same_set};
+use sim_tools::command::ProduceResult;
+use sim_tools::deployment::Process;
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use super::script::partitions;
 use crate::cluster::{Cluster, Placement};
-use crate::confirm::Plan;
-use crate::confirm::plan::{Act, Subject};
+use crate::confirm::plan::{Act, Plan, Subject};
 
 pub(super) struct Snapshots {
     pub partition: TopicPartition,

@@ -3,10 +3,10 @@
 use models::state::slots::{Slot, Value};
 use sim_core::Action;
 use sim_explain::narrate::ReplayedTrace;
-use sim_formats::scenario::event::Isolation;
 use sim_steps::judge::{KafkaRun, OneOrder};
 use sim_steps::pattern::{Event, Pattern, Who};
 use sim_steps::{Played, Steps};
+use sim_tools::command::steps::Isolation;
 
 use super::lenient::LenientDriver;
 use super::of_trace::script_by_step;
@@ -14,8 +14,8 @@ use super::script::Player;
 use super::snapshots::Snapshots;
 use super::{Journal, SESSION, Servers, Setup};
 use crate::Error;
-use crate::confirm::plan::Act;
-use crate::confirm::{Plan, TestCluster};
+use crate::confirm::TestCluster;
+use crate::confirm::plan::{Act, Plan};
 
 impl Servers {
     /// Delivers the messages in the order of the run, and then lets the cluster settle. Returns `None` if no plan can do that.

@@ -10,10 +10,10 @@ use expect_test::{expect, expect_file};
 use models::terms::disks::{
     CheckpointFile, Cut, Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry, Position, TextFault,
 };
-use models::terms::{BrokerId, ClientId, Node, Partition, RecordId};
+use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use real::Kafka;
 use real::classes::{Classes, Duration};
-use real::confirm::Plan;
+use real::confirm::plan::Plan;
 use sim_classes::Error;
 use sim_classes::action::{Action, Api, Batches, ControllerTask, Link, Setting, Timer};
 use sim_classes::cluster::Cluster;

@@ -11,9 +11,8 @@ use models::coordinator::group::{
 use models::decisions::partition_change::PartitionChangeBuilder;
 use models::message::Command;
 use models::metadata::{Assignment, PartitionState, Recovery};
-use models::terms::actions::Timer;
-use models::terms::ids::{BrokerId, Node};
-use models::terms::{Brokers, Election, LeaderEpoch, PartitionEpoch};
+use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Node, PartitionEpoch};
+use models::terms::{Election, Timer};
 use real::plane::graph::Graph;
 use real::plane::groups::{Histories, Step};
 use real::plane::small_groups::SmallGroups;

@@ -1,13 +1,13 @@
 //! Tests the plans for traces, and their text.
 
 use models::message::Command;
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::disks::{
     Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, LogCommand, Position, TextFault,
 };
 use models::terms::ids::{BrokerId, Node, Partition};
-use real::confirm::plan::{Act, Subject, Symptom};
-use real::confirm::{Obstacle, Plan, findings, findings_for_servers, limits};
+use real::confirm::plan::{Act, Plan, Subject, Symptom};
+use real::confirm::{Obstacle, findings, findings_for_servers, limits};
 use sim_core::Action;
 use sim_core::trace::Decision;
 use sim_explain::narrate::ReplayedTrace;

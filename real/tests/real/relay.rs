@@ -7,7 +7,7 @@ use std::time::Duration;
 use real::WaitLimit;
 use real::cluster::Listener;
 use real::cluster::relay::{Admission, Lane, Relay, Reply};
-use sim_formats::recording::NodeId;
+use sim_tools::ids::NodeId;
 
 const BROKER: NodeId = NodeId(2);
 const CONTROLLER: NodeId = NodeId(10);

@@ -1,12 +1,14 @@
 //! Requests of Kafka's admin clients. Unlike tools, they take no time to start, and get an error code instead of a text.
 
 use models::World;
-use models::message::{Code, Command, Election};
+use models::config::TRANSACTION_STATE;
+use models::message::Command;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
+use models::terms::{Code, Election};
 use serde::{Deserialize, Serialize};
 use sim_core::Action;
 use sim_formats::build::{MIN_ISR, UNCLEAN};
-use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::internal_topics::GROUP_OFFSETS;
 use sim_formats::names;
 use sim_formats::scenario::schema::Topic;
 use sim_formats::scenario::validate::is_topic_name;

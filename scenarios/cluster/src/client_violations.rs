@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use checker::clients::{ClientProperty, Clients};
 use checker::watch::Violation;
 use models::hosting::runtime::Record;
-use models::terms::RecordId;
+use models::terms::ids::RecordId;
 
 use crate::applications::ApplicationContext;
 use crate::losses::{Loss, losses};

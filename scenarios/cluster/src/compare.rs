@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use checker::losses::Acknowledged;
 use checker::watch::{Violation, Watch};
 use models::config::TimeModel;
-use models::settle::next_harmless;
+use models::world::settle::next_harmless;
 use models::{Kafka, World};
 use serde::{Deserialize, Serialize};
 use sim_core::trace::Decision;
@@ -16,11 +16,14 @@ use sim_core::{Action, Enabled, Recorded, Scratch, Span};
 use sim_explain::narrate::{Diff, Layout, ReplayedTrace, Step, entry};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_tools::ids::NodeId;
 
 use crate::losses::{Loss, losses};
-use crate::play::{About, Entry, Options, Played, play};
+use crate::play::{Options, Played, play};
+use crate::{About, Entry};
+
 pub use apart::{Counted, Difference, acts_apart, steps_apart};
 
 /// One set of rules with the resulting history.

@@ -6,7 +6,7 @@ use checker::clients::Ledger;
 use models::terms::ids::{BrokerId, Offset, RecordId};
 use models::{Kafka, World};
 use sim_core::{Instant, Span, Timed};
-use sim_formats::scenario::event::Isolation;
+use sim_tools::command::steps::Isolation;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::dump_log::TIME;
 

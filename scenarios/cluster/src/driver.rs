@@ -1,9 +1,9 @@
 //! The handle to the event loop, for the parts that perform actions and wait for their results.
 
 use models::Kafka;
-use models::message::{Code, Command};
-use models::terms::actions::Event;
+use models::message::Command;
 use models::terms::ids::{BrokerId, ClientId, Offset, Partition};
+use models::terms::{Code, Event};
 use sim_core::{Action, Instant, Span};
 use sim_formats::scenario::extension::Extension;
 

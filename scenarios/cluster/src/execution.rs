@@ -1,8 +1,8 @@
 //! The origin of a command, and the reasons why it has no output.
 
-use models::message::Code;
+use models::terms::Code;
 use models::terms::ids::BrokerId;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 /// The reason why the simulator cannot do or show something, as one sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,24 +2,25 @@
 //!
 //! One client of the model, the relay, stands for all of them.
 
-use models::client::Work;
+use models::config::TRANSACTION_STATE;
 use models::coordinator::txn::Version;
-use models::message::{Command, Lane, Msg, Relayed};
+use models::message::{Command, Msg, Relayed};
+use models::state::client::Work;
 use models::state::slots::Slot;
+use models::terms::Lane;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use models::{Kafka, World};
 use sim_core::{Action, Span};
 use sim_formats::build::internal_topic;
-use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::internal_topics::{GROUP_OFFSETS, RELAY};
 use sim_formats::scenario::event::Event;
-use sim_formats::scenario::schema::{Acks, Client, PartitionIndex, Scenario};
-
-use crate::state::{client_state, replica_log};
+use sim_formats::scenario::schema::{Acks, Client, Scenario};
+use sim_tools::ids::PartitionIndex;
 
 pub use crate::coordinators::{BatchTransaction, ExternalRequest, Reply, RequestNumber, Shard, TransactionalCommit};
 pub use crate::records::external_batch::{BatchKind, BatchProducer, ExternalBatch, KeyDigest, ProducerHeader};
 pub use crate::records::producer_state::{CompletedTxn, ProducerState, ProducerStateManager};
-pub use sim_formats::internal_topics::RELAY;
+use crate::state::{client_state, replica_log};
 
 /// The topic with the offsets of consumer groups.
 pub const OFFSETS_TOPIC: &str = GROUP_OFFSETS;

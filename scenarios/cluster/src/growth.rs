@@ -11,9 +11,10 @@ use models::terms::ids::{BrokerId, ClientId, Partition};
 use sim_formats::build::internal_topic;
 use sim_formats::names;
 use sim_formats::scenario::extension::Extension;
-use sim_formats::scenario::schema::{NodeId, PartitionIndex, Topic};
+use sim_formats::scenario::schema::Topic;
 use sim_formats::scenario::validate::PARTITIONS_MAX;
 use sim_tools::command::process::ProcessChange;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use crate::context::Context;
 use crate::driver::Driver;

@@ -1,10 +1,9 @@
 //! A learner's order to hold, release or drop the messages on one connection, at an exact time.
 
 use models::World;
-use models::message::Lane;
 use models::state::slots::Slot;
-use models::terms::actions::Event;
 use models::terms::ids::Node;
+use models::terms::{Event, Lane};
 use serde::{Deserialize, Serialize};
 
 /// An order about a message in flight.

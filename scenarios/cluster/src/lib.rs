@@ -68,9 +68,6 @@ mod throttles;
 pub mod timeline;
 pub mod view;
 
-pub use sim_tools::command::files::LogFile;
-pub use sim_tools::command::process::ProcessChange;
-
 pub use cluster::{Cluster, Saved};
 pub use coordinators::MemberTimeout;
 pub use exchanges::{Exchange, Moment, RequestKind, Responded};
@@ -78,9 +75,9 @@ pub use execution::NotModelled;
 pub use files::{BatchLayout, FolderKind, LogManager, SegmentLayout};
 pub use intervention::{Intervention, InterventionKind};
 pub use journal::{
-    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, LostMajority, Outage, Watched, sentences,
+    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, LostMajority, Outage, VIOLATED, Watched,
+    sentences, without_client,
 };
-pub use journal::{VIOLATED, without_client};
 pub use operator::timed_out;
 pub use processes::ProcessState;
 

@@ -6,7 +6,7 @@ use checker::damage::Harm;
 use checker::losses::{Acknowledged, CopyLossCause, DiskLoss, Exclusion, Fate, LostCopy, Missing, Reason};
 use models::config::Config;
 use models::message::Command;
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::disks::LogCommand;
 use models::terms::ids::{BrokerId, RecordId};
 use models::{Kafka, World};

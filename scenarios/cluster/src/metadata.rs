@@ -6,7 +6,6 @@ use models::terms::ids::{BrokerId, Offset, Partition, TopicIndex};
 use sim_formats::internal_topics::GROUP_OFFSETS;
 use sim_formats::names::{partition, partitions, topic};
 use sim_tools::ids::TopicPartition;
-use sim_tools::tools;
 use sim_tools::tools::java_hash::string_hash;
 
 use crate::execution::NotModelled;
@@ -50,7 +49,7 @@ pub fn partition_named(world: &World<'_>, name: &TopicPartition) -> Result<Parti
     partition(world.config(), name).ok_or_else(|| NotModelled(format!("there is no partition {name}")))
 }
 
-pub fn live_brokers(world: &World<'_>) -> Vec<tools::BrokerId> {
+pub fn live_brokers(world: &World<'_>) -> Vec<BrokerId> {
     live(controlled(world)).collect()
 }
 

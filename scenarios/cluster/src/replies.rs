@@ -1,7 +1,7 @@
 //! The responses to the requests of tools and producers, each under its ticket.
 
 use sim_tools::command::ProduceResult;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 /// A submitted request. Its response may be pending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,17 +3,18 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use checker::settling::NEVER;
 use models::World;
 use models::config::coordination::Coordination;
 use models::coordinator::group::{Migration, Release};
 use models::coordinator::{group, txn};
 use models::replication::segments::{BATCH_BYTES, Intervals, LogSettings, record_bytes};
 use models::rules::coordination::Rules;
-use models::state::log::Batch;
+use models::terms::Batch;
 use models::terms::ids::{BrokerId, Partition};
 use models::terms::tiered::{RemoteStorage, TierSettings};
 use sim_core::Span;
-use sim_formats::build::{NEVER, tier_settings, with_switches};
+use sim_formats::build::{tier_settings, with_switches};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Nodes;
 use sim_tools::coverage::{Gap, Owner, gap};

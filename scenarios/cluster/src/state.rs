@@ -1,21 +1,23 @@
 //! Reads the state of a cluster: processes, metadata, links, and the control plane.
 
-use models::broker::{Life, Stage};
-use models::client::{Client, Work};
-use models::consensus::net::NodeId as Member;
-use models::control::zookeeper::ZooKeeper;
+use models::World;
 use models::message::Msg;
 use models::metadata::{Cluster, PartitionState};
-use models::replication::{Leadership, Leading, Replica, Role};
+use models::replication::Leadership;
+use models::state::broker::{Life, Stage};
+use models::state::client::{Client, Work};
 use models::state::directories::LogDirectory;
 use models::state::log::Log;
 use models::state::migration::ControllerKind;
+use models::state::replica::{Leading, Replica, Role};
 use models::state::slots::{Links, Slot, Value};
+use models::state::zookeeper::ZooKeeper;
 use models::terms::Disk;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
+use models::terms::members::NodeId as Member;
+use models::world::authority;
 use models::world::migration::MigrationView;
-use models::{World, authority};
 use sim_core::Queue;
 
 /// A broker, and a partition that it has a replica of.

@@ -1,12 +1,10 @@
 //! Kafka's internal topics, and the clients of the model that write to them.
 
 use models::config::{ClientConfig, ClientKind, ProducerConfig};
-use models::message::Acks;
+use models::terms::Acks;
 use models::terms::ids::Partition;
 
 use crate::scenario::schema::{Client, Scenario};
-
-pub use models::config::TRANSACTION_STATE;
 
 /// The topic with the offsets of consumer groups.
 pub const GROUP_OFFSETS: &str = "__consumer_offsets";

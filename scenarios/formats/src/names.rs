@@ -6,7 +6,7 @@ use std::fmt::Debug;
 use models::config::Config;
 use models::coordinator;
 use models::terms::ids::{Partition, RecordId, TopicIndex};
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 /// Returns the topic with this name. A topic that was created again with other partitions follows its predecessor.
 pub fn topic(config: &Config, name: &str) -> Option<TopicIndex> {

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use models::rules::{FeatureRelease, RELEASES};
-use sim_tools::tools::{ControlPlane, KafkaRelease};
+use models::rules::{ControlPlane, FeatureRelease, RELEASES};
+use sim_tools::tools::KafkaRelease;
 
 use crate::recording::{Head, Mode};
 use crate::scenario::schema::Control;

@@ -4,14 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::properties::applies::Need;
 use models::config::TimeModel;
-use sim_tools::tools::release::KafkaRelease;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::KafkaRelease;
 
 use crate::build::clients::RETRIES_FREE;
 use crate::build::{FRESH, meets_need, model_acks};
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::Event;
 use crate::scenario::producer::configured;
-use crate::scenario::schema::{Acks, Client, Control, Expectation, NodeId, Scenario};
+use crate::scenario::schema::{Acks, Client, Control, Expectation, Scenario};
 use crate::scenario::validate::BROKERS_MAX;
 
 pub const ACKS: &str = "acks";

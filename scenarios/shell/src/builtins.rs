@@ -1,22 +1,23 @@
 //! Runs one program of a script: a command of the shell itself, a text tool, a script, or a command for the cluster.
 
-use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
+use sim_tools::command::process::{ProcessChange, ProcessCommand};
 use sim_tools::command::tools::kcat::Mode;
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::command::{Command, Context, Input, Nodes, Words, is_for_cluster, program_name as name};
-use sim_tools::tools::ToolOutput;
+use sim_tools::deployment::Process;
+use sim_tools::tools::output::ToolOutput;
 
-use super::Shell;
 use super::budget::{Budget, STEP};
 use super::expand::with_escapes;
-use super::filters;
 use super::node_files::{CLUSTER_STEPS, is_text_file};
 use super::processes::Manager;
 use super::programs::{has_no_effect, is_own_script, is_simulator_command};
-use super::script::{Flow, Script, Stop, Stream, refused};
+use super::script::{Flow, Script, Stop, refused};
 use super::stdin::Stdin;
 use super::text_tool::text_of;
 use super::waits::LOOKING;
+use super::{Shell, filters};
+use crate::routes::Stream;
 
 /// Maximum number of lines that `seq` prints.
 const NUMBERS_MAX: usize = 100_000;

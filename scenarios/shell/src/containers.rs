@@ -10,12 +10,12 @@ use std::collections::BTreeSet;
 
 use sim_core::words::counted;
 use sim_tools::command::inspect::{Inspect, Target};
-use sim_tools::command::process::{Process, ProcessChange, ProcessCommand, docker_verb};
+use sim_tools::command::process::{ProcessChange, ProcessCommand, docker_verb};
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::command::{Command, Contained, Context, Words};
-use sim_tools::deployment::{Address, Instance, Storage};
-use sim_tools::tools::ToolOutput;
+use sim_tools::deployment::{Address, Instance, Process, Storage};
 use sim_tools::tools::containers::{Container, ContainerState};
+use sim_tools::tools::output::ToolOutput;
 
 use super::budget::STEP;
 use super::processes::Manager;

@@ -3,8 +3,9 @@
 use sim_tools::command::Nodes;
 use sim_tools::ids::NodeId;
 
-use super::script::{Flow, Script, Stream};
+use super::script::{Flow, Script};
 use super::text_tool::text_of;
+use crate::routes::Stream;
 
 impl Script<'_> {
     /// Runs a program that lists processes or ports. Returns its exit status, or `None` for other programs.

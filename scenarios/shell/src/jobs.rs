@@ -5,7 +5,7 @@ use std::sync::Arc;
 use brush_parser::ast::Command;
 use sim_core::Span;
 use sim_tools::command::program_name;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::budget::STEP;
 use super::filters;

@@ -64,10 +64,10 @@ pub mod waits;
 mod wrappers;
 mod zookeeper_session;
 
-use script::{Script, Stop, Stream};
-
-pub use notes::{EnteredCommand, Lines, commands};
+use notes::EnteredCommand;
+use routes::Stream;
 pub use save::save;
+use script::{Script, Stop};
 use state::{Container, Variables};
 pub use state::{Machine, Shell};
 

@@ -4,8 +4,9 @@ use sim_tools::command::data_paths::{DataPath, is_data_file, number_of};
 use sim_tools::command::file_programs::{Operation, access, mode_and_files};
 use sim_tools::command::{Context, Words};
 
-use super::script::{Flow, Script, Stream, refused};
+use super::script::{Flow, Script, refused};
 use super::wrappers::line;
+use crate::routes::Stream;
 
 /// Programs that would change a file that they name, and that the shell accepts for the files of an installation.
 const WRITERS: &str = "mkdir touch ln scp tar unzip wget curl git vi vim nano tee chown";

@@ -3,12 +3,13 @@
 use sim_tools::command::inspect::DataFile;
 use sim_tools::command::logs::LogName;
 use sim_tools::command::{Words, data_paths};
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::budget::STEP;
 use super::pattern::Pattern;
 use super::processes::Manager;
-use super::script::{Flow, Script, Stream, refused};
+use super::script::{Flow, Script, refused};
+use crate::routes::Stream;
 
 /// The steps of a command for the cluster.
 pub(super) const CLUSTER_STEPS: usize = 29;

@@ -7,9 +7,10 @@
 use sim_cluster::ProcessState;
 use sim_core::{Instant, Span};
 use sim_tools::command::Words;
-use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
+use sim_tools::command::process::{ProcessChange, ProcessCommand};
+use sim_tools::deployment::Process;
 use sim_tools::ids::NodeId;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::waits::seconds;
 

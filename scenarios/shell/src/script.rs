@@ -15,8 +15,7 @@ use sim_tools::ids::NodeId;
 
 use super::budget::{Budget, DEPTH_MAX, STEP};
 use super::pattern::Pattern;
-pub(super) use super::routes::Stream;
-use super::routes::Target;
+use super::routes::{Stream, Target};
 use super::stdin::Stdin;
 use super::{Container, Machine, Shell, parsing};
 

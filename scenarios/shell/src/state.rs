@@ -9,8 +9,8 @@ use sim_tools::command::data_paths::DataPath;
 use sim_tools::command::process::ProcessCommand;
 use sim_tools::command::{Command, Nodes};
 use sim_tools::ids::NodeId;
-use sim_tools::tools::ToolOutput;
 use sim_tools::tools::containers::ContainerState;
+use sim_tools::tools::output::ToolOutput;
 
 use super::processes::Manager;
 use super::routes::{Routes, Target};

@@ -8,13 +8,14 @@ use sim_core::{Instant, Span};
 use sim_explain::causality::{Causality, why};
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::build::{Refusal, build_for_shell};
-use sim_formats::scenario::schema::{NodeId, Scenario};
+use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Command;
 use sim_tools::command::client::{ACTIONS, ClientCommand};
 use sim_tools::command::process::{FAULTS, FILES, ProcessCommand, STORE, UPGRADE};
 use sim_tools::command::tools::Tool;
-use sim_tools::tools::ToolOutput;
+use sim_tools::ids::NodeId;
 use sim_tools::tools::logs::logs;
+use sim_tools::tools::output::ToolOutput;
 
 use crate::processes::{self, Manager, Processes};
 use crate::state::Machine;

@@ -1,7 +1,7 @@
 //! Runs `docker volume` on the named volumes of nodes.
 
 use sim_tools::deployment::Storage;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::containers::daemon_error;
 use super::script::Script;

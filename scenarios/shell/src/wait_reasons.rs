@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::metadata::{Cluster as Metadata, PartitionState};
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::ids::Node;
 use models::world::migration::MigrationView;
 use sim_cluster::state::{controlled, quorum_leader, tree};

@@ -15,7 +15,7 @@ use sim_core::Span;
 use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::tools::Tool;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::wait_reasons::Observation;
 

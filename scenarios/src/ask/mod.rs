@@ -3,18 +3,14 @@
 //! A search has no clock, and saves no trace. Its [`Host`] does both, and with one job it starts no thread.
 
 mod by_kind;
-#[doc(hidden)]
-pub mod check;
-#[doc(hidden)]
-pub mod explore;
-#[doc(hidden)]
-pub mod host;
-#[doc(hidden)]
-pub mod question;
+pub(crate) mod check;
+pub(crate) mod explore;
+pub(crate) mod host;
+pub(crate) mod question;
 mod search;
 
-pub use check::check;
-pub use explore::explore;
-pub use host::Host;
-pub use question::Question;
+pub use check::{AcceptedLoss, Checked, Cycles, Reductions, SymbolicExtent, Verdict, check, setup, take_part};
+pub use explore::{Coverage, Explored, FirstViolation, STEPS_MAX, SmallWorldSearch, ViolatingRun, explore};
+pub use host::{Host, Progress, Stop};
+pub use question::{Question, Strategy, refuse_ignored_fields};
 pub use search::Findings;

@@ -2,6 +2,7 @@
 
 use checker::exact::Question as Cluster;
 use checker::explore::{Run, SamplerKind};
+use checker::properties::Harm;
 use models::Kafka;
 use models::terms::Event;
 use sim_core::Action;
@@ -14,7 +15,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
 use crate::bugs::trial::TrialLimits;
-use crate::diagnosis::answer::{Expected, Harm};
+use crate::diagnosis::answer::Expected;
 use crate::diagnosis::case::first_error;
 
 /// The default number of plays of a script. A play takes a hundred times as long as a run without a clock.

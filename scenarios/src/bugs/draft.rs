@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use checker::explore::Found;
 use checker::properties::applies::Need;
-use checker::properties::find;
+use checker::properties::{Harm, find};
 use checker::shrink::Shrinker;
 use models::config::TimeModel;
-use models::settle::settled;
 use models::terms::faults::{Fault, FaultTarget};
+use models::world::settle::settled;
 use models::{Kafka, World};
 use sim_core::Scratch;
 use sim_core::trace::{Decision, perform};
@@ -28,7 +28,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::card::{Budgets, Layer};
 use super::validate::{ineffective, with_beyond};
-use crate::diagnosis::answer::{Harm, timed};
+use crate::diagnosis::answer::timed;
 use crate::diagnosis::cause::{Cause, Causes, causes};
 
 /// The draft of `story.md`, below its title.

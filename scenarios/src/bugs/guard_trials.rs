@@ -3,8 +3,7 @@
 use std::ops::ControlFlow;
 
 use sim_specs::Guard;
-use sim_specs::mechanisms::groups::COMMITS_ADVANCE;
-use sim_specs::mechanisms::handover::OWNS_ONCE;
+use sim_specs::mechanisms::groups::{COMMITS_ADVANCE, OWNS_ONCE};
 use sim_specs::mechanisms::idempotence::{IN_ORDER, ONCE};
 use sim_specs::mechanisms::moves::KEPT;
 use sim_specs::mechanisms::tiered::READABLE;

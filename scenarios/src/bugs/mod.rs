@@ -48,8 +48,7 @@ use card::Budgets;
 pub(crate) use read::parse;
 pub(crate) use read::{FileText, scenario};
 use read::{budgets, card, regression};
-pub use record::FOLDER;
-use record::Record;
+use record::{FOLDER, Record};
 pub use validate::control;
 use validate::validate_entry;
 

@@ -1,20 +1,18 @@
 //! Compares the affected releases on a card with the results of its scenario under the rules of each release.
 
-use super::Bug;
-use super::card::{Layer, Releases};
-use super::validate::control;
 use sim_cluster::compare::{Plane, under_preset};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::scenario::validate::needed_plane;
 
+use super::Bug;
+use super::card::{Layer, Releases};
 use super::small::SmallWorld;
 use super::trial::{
     ProgressCallback, SamplingResult, SearchResult, TrialError, TrialLimits, cluster_setup, explored, run_search,
     sampler, with_only_property,
 };
-
-pub use models::rules::{plane, releases as presets};
+use super::validate::control;
 
 /// Returns the range on the card that contains this release, if there is one.
 pub fn named<'b>(bug: &'b Bug, preset: &str) -> Option<&'b Releases> {
@@ -163,7 +161,7 @@ mod tests {
             to: to.map(str::to_owned),
             with: Default::default(),
         };
-        let names: Vec<&str> = presets()
+        let names: Vec<&str> = models::rules::releases()
             .map(|preset| preset.name)
             .filter(|name| releases.contains(name))
             .collect();
@@ -173,7 +171,7 @@ mod tests {
     #[test]
     fn every_bug_either_runs_under_a_release_or_is_left_out() {
         for bug in &crate::bugs::Catalogue::embedded().expect("the catalogue is valid").bugs {
-            for preset in presets().map(|preset| preset.name) {
+            for preset in models::rules::releases().map(|preset| preset.name) {
                 let scenario = scenario_for_release(bug, preset);
                 let builds = scenario.as_ref().map(|scenario| cluster_setup(scenario).is_ok());
                 let is_named = named(bug, preset).is_some();

@@ -9,8 +9,9 @@ use sim_core::Scratch;
 use sim_core::trace::perform;
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::event::AdminCommand;
-use sim_formats::scenario::schema::{Faults, NodeId, Scenario, Topic};
+use sim_formats::scenario::schema::{Faults, Scenario, Topic};
 use sim_formats::trace::{TraceFile, what_is_spent};
+use sim_tools::ids::NodeId;
 
 use super::Bug;
 use super::card::Layer;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::config::TimeModel;
-use models::consensus::raft;
+use models::consensus::raft::rules::Rules;
 use models::rules;
 use models::rules::preset;
 use models::terms::faults::Fault;
@@ -162,7 +162,7 @@ fn are_alike(scenario: &Scenario, other: &str) -> bool {
             features.remote_last_copied_once = rules::Switch::On;
             features.remote_end_before_expiry = rules::Switch::On;
         }
-        Some((features, raft::Rules::of_preset(name)))
+        Some((features, Rules::of_preset(name)))
     };
     one == other || (rules(one).is_some() && rules(one) == rules(other))
 }

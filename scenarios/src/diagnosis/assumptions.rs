@@ -2,8 +2,9 @@
 
 use std::fmt;
 
-use models::config::{Config, Control};
-use models::terms::Node;
+use models::config::Config;
+use models::terms::Control;
+use models::terms::ids::Node;
 use sim_core::words::counted;
 use sim_formats::scenario::schema::Scenario;
 

@@ -9,7 +9,7 @@ use models::config::{Config, PartitionConfig, TimeModel};
 use models::message::Command;
 use models::rules::defects::behind_closed_races;
 use models::rules::{Exercised, plane};
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use sim_core::trace::perform;
 use sim_core::{Budget, Scratch};
 use sim_explorer::CAUSES_OF_TIMEOUTS;

@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use models::config::{ClientKind, Config, TimeModel};
-use models::settle::settled;
-use models::terms::{Fault, Partition};
+use models::terms::faults::Fault;
+use models::terms::ids::Partition;
+use models::world::settle::settled;
 use sim_core::words::{counted, grouped, plural, prose_list};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::nodes::has_quorum;
-use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario, Topic};
+use sim_formats::scenario::schema::{Client, Control, Scenario, Topic};
+use sim_tools::ids::NodeId;
 
 use crate::diagnosis::case::{Case, first_error};
 use crate::diagnosis::roles::{Roles, written_partitions};

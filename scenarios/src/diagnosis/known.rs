@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use checker::properties::Harm;
-use models::config::Control;
 use models::rules::{NEWEST, NEWEST_WITH_ZOOKEEPER, plane};
+use models::terms::Control;
 use serde::{Deserialize, Serialize};
 use sim_formats::scenario::changes::{switch_in, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::{Omission, Scenario};
 
-pub use crate::diagnosis::attribution::identify;
 use crate::diagnosis::mark::Mark;
 use crate::diagnosis::unmodelled::Condition;
 

@@ -10,12 +10,14 @@ use models::fact::Fact;
 use models::message::Msg;
 use models::message::migration::{DriverResponse, MigrationMsg};
 use models::metadata::Cluster;
-use models::state::migration::{ControllerKind, DriverState, MigrationDriver, MigrationNodes};
-use models::state::migration::{MigrationState, MigrationStatus};
+use models::state::migration::{
+    ControllerKind, DriverState, MigrationDriver, MigrationNodes, MigrationState, MigrationStatus,
+};
 use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
 use models::state::zookeeper::ZooKeeper;
-use models::terms::{BrokerId, Lane, Node, Partition, PartitionEpoch};
+use models::terms::Lane;
+use models::terms::ids::{BrokerId, Node, Partition, PartitionEpoch};
 use models::world::migration::MigrationView;
 use models::{Kafka, World};
 use serde::Deserialize;

@@ -3,10 +3,12 @@
 use std::collections::BTreeMap;
 
 use checker::properties::shared::ledger;
+use models::World;
 use models::state::log::Log;
 use models::state::slots::Slot;
-use models::terms::{Batch, BrokerId, Header, Offset, Partition, RecordId};
-use models::{World, authority};
+use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
+use models::terms::{Batch, Header};
+use models::world::authority;
 use sim_cluster::state::replica_log;
 
 /// For each replica, the log start offset of its leader at which it has begun anew.
@@ -57,7 +59,8 @@ fn knew_producer(log: &Log, start: Offset, record: RecordId) -> bool {
 #[cfg(test)]
 mod tests {
     use models::coordinator::txn::Producer;
-    use models::terms::{LeaderEpoch, Stamp};
+    use models::terms::Stamp;
+    use models::terms::ids::LeaderEpoch;
 
     use super::*;
 

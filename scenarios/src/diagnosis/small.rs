@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use models::Kafka;
 use models::message::Command;
+use models::terms::Event;
 use models::terms::disks::{DirectoryChange, DiskEvent};
-use models::terms::{ClientId, Event, Fault, Node};
+use models::terms::faults::Fault;
+use models::terms::ids::{ClientId, Node};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Scratch};
 use sim_formats::build::{ClusterSetup, commands};

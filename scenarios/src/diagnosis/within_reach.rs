@@ -5,7 +5,7 @@ use std::mem::discriminant;
 use checker::explore::Found;
 use checker::properties::{Harm, isr_complete, quorum_superset};
 use checker::watch::Violation;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use sim_core::Failure;
 use sim_explorer::{CAUSES_OF_TIMEOUTS, Timeouts};
 use sim_formats::scenario::schema::{Acks, Faults, Scenario};

@@ -1,6 +1,6 @@
 //! The labs that are embedded in the program.
 
-use sim_formats::scenario::syntax::ron_options;
+use sim_formats::scenario::ron_options;
 
 use super::schema::Lab;
 

@@ -22,5 +22,4 @@ pub use folder::begin;
 pub use grading::{Grade, grade, items_as_shown};
 pub use language::Language;
 pub use schema::{Choosable, Claim, Found, Lab, Level, Playing, Question, See, Step, Words};
-pub use sim_tools::tools::pasted::named_cells::{Cell, CellDifference, Style, cells, differences};
 pub use views::{LabError, Plays};

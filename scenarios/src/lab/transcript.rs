@@ -5,13 +5,14 @@
 
 use std::collections::BTreeSet;
 
-use sim_cluster::play::{About, Ended, Entry, Played};
-use sim_cluster::without_client;
+use sim_cluster::play::Played;
+use sim_cluster::{About, Ended, Entry, without_client};
 use sim_core::{Instant, Span};
 use sim_formats::scenario::event::{Event, StopKind};
 use sim_formats::scenario::schema::{Client, Scenario};
+use sim_shell::Shell;
+use sim_shell::notes::commands;
 use sim_shell::terminal::{Pause, Terminal};
-use sim_shell::{Shell, commands};
 use sim_text::input::quote::quoted;
 use sim_tools::command::Command;
 use sim_tools::tools::pasted::named_cells::{cells, differences};

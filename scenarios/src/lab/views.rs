@@ -9,8 +9,10 @@ use checker::losses::Acknowledged;
 use models::World;
 use models::state::slots::Value;
 use models::terms::ids::{BrokerId, Listed};
-use sim_cluster::play::{AfterViolation, Entry, Options, Played, Table, play_and, table};
-use sim_cluster::view::{Seen, View, controlled, dialect, edition, log, name, quorum_status};
+use sim_cluster::play::{Options, Played, Table, play_and, table};
+use sim_cluster::state::{controlled, log};
+use sim_cluster::view::{Seen, View, dialect, edition, name, quorum_status};
+use sim_cluster::{AfterViolation, Entry};
 use sim_core::Scratch;
 use sim_core::trace::perform;
 use sim_core::words::joined;
@@ -26,9 +28,8 @@ use sim_tools::tools::pasted::named_cells::Style;
 
 use super::embedded::LabFiles;
 use super::schema::{Lab, Playing, See};
-use crate::bugs;
 use crate::bugs::FileText;
-use crate::builtin;
+use crate::{bugs, builtin};
 
 /// Reason why a lab cannot be played.
 #[derive(Clone, Debug, PartialEq, Eq)]

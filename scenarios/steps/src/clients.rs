@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use models::terms::ids::ClientId;
 use sim_formats::build::MIN_ISR;
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::{Acks, Client, MemberStop, PartitionIndex, Reset, Scenario, Topic, TransactionEnd};
+use sim_formats::scenario::schema::{Acks, Client, MemberStop, Reset, Scenario, Topic, TransactionEnd};
 use sim_formats::workload::{ACKS, IDEMPOTENCE, IN_FLIGHT, RETRIES};
 use sim_tools::command::steps::Isolation;
+use sim_tools::ids::PartitionIndex;
 
 use crate::grammar::{Cast, record_number};
 use crate::mentions::{OF_GROUPS, OF_TRANSACTIONS, mentions};

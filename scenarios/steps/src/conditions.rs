@@ -1,11 +1,12 @@
 //! Decides whether a state fits a condition, and says what holds in its place.
 
-use models::config::Control;
+use models::Kafka;
 use models::message::Command;
-use models::settle::{ends_a_fault, needs_nobody};
 use models::state::slots::{Slot, Value};
+use models::terms::Control;
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
-use models::{Kafka, authority};
+use models::world::authority;
+use models::world::settle::{ends_a_fault, needs_nobody};
 use sim_core::{Candidate, Enabled};
 use sim_explain::steps::{ProcessStage, ReplicaRole};
 use sim_explain::stream::{Decision, Log, View};

@@ -1,18 +1,17 @@
 //! Decides whether a step fits the pattern of an event.
 
 use checker::losses::{CopyLossCause, Removal};
-use models::authority;
-use models::decisions::partition_change::Choice;
 use models::fact::Fact;
 use models::message::Command;
 use models::state::client::Work;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event as Environment, Timer};
 use models::terms::choices::{ENTRIES_LOST, TRANSACTIONS_LOST, UNFLUSHED_BATCHES_LOST};
 use models::terms::disks::{DirectoryChange, DiskEffect, DiskEvent, LogCommand};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use models::terms::migration::MigrationCommand;
 use models::terms::tiered::TierFact;
+use models::terms::{Choice, Event as Environment, Timer};
+use models::world::authority;
 use sim_core::{Action, Op};
 use sim_explain::steps::ReplicaRole;
 use sim_explain::stream::{Field, Message, Observed, Packet, Party, View};
@@ -76,7 +75,7 @@ pub(crate) fn happening(event: Environment) -> Option<(Happening, Node)> {
 
 /// Returns the node that a timer runs for, and its partition.
 pub(crate) fn timer_subject(timer: Timer) -> (Option<Node>, Option<Partition>) {
-    use models::terms::actions::CoordinatorTimer::Session;
+    use models::terms::CoordinatorTimer::Session;
     match timer {
         Timer::Session(id) | Timer::Lookup(id) => (Some(Node::Broker(id)), None),
         Timer::Lag(partition, id) | Timer::FetchWait(partition, id) | Timer::Continue(partition, _, id) => {
@@ -657,7 +656,7 @@ impl MessagePattern {
             Api::Named("AlterPartition") if message.api == "setData" => {
                 let ends = [&message.from, &message.to];
                 message.partition.is_some() && ends.iter().any(|end| matches!(end, Party::Broker(_)))
-                    || matches!(message.connection.2, models::message::Lane::Alter(_))
+                    || matches!(message.connection.2, models::terms::Lane::Alter(_))
             }
             Api::Named(api) => api == message.api,
             Api::ClusterMetadata => is_cluster_metadata(message),
@@ -679,7 +678,7 @@ impl MessagePattern {
 /// Returns true for a message that brings the controller's decisions to a broker.
 pub(crate) fn is_cluster_metadata(message: &Message) -> bool {
     let is_order = ["PartitionChangeRecord", "LeaderAndIsr", "UpdateMetadata"].contains(&message.api.as_str());
-    is_order || message.connection.2 == models::message::Lane::Metadata
+    is_order || message.connection.2 == models::terms::Lane::Metadata
 }
 
 pub(crate) fn field<'m>(message: &'m Message, name: &str) -> Option<&'m Field> {

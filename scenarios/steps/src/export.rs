@@ -16,7 +16,7 @@ use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::{Acks, Client, Control, Expectation, Faults, Scenario};
 use sim_formats::trace::TraceFile;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
-use sim_tools::tools::release::KafkaRelease;
+use sim_tools::tools::KafkaRelease;
 
 use crate::describe::{ACTS_AS_LEADER, APPENDS, Describer, IS_ACKNOWLEDGED, TRUNCATES, Weight};
 use crate::file::Steps;

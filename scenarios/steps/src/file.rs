@@ -7,9 +7,10 @@ use models::terms::faults::Fault;
 use sim_formats::build::{build, names};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::load;
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::trace::TraceFile;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
+use sim_tools::ids::NodeId;
 
 use crate::clients::AddedClients;
 use crate::grammar::words;

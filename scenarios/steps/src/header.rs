@@ -6,10 +6,11 @@ use models::levels::Feature;
 use models::rules::NEWEST;
 use sim_formats::preset::of_release;
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::{Control, NodeId, Scenario, Topic};
+use sim_formats::scenario::schema::{Control, Scenario, Topic};
 use sim_formats::scenario::settings::SETTINGS;
 use sim_formats::workload::REPLICATION;
 use sim_text::input::spelling::did_you_mean;
+use sim_tools::ids::NodeId;
 
 use crate::clients::{ClientSettings, TOPIC};
 use crate::grammar::{Captures, Cast, Story, Template, Word};

@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use models::terms::ids::BrokerId;
 use sim_formats::scenario::event::{AdminCommand, ElectionKind};
-use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::workload::REPLICATION;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use crate::clients::TOPIC;
 use crate::grammar::{Cast, words};

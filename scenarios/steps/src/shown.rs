@@ -5,15 +5,16 @@ use models::Kafka;
 use models::config::TimeModel;
 use models::fact::Fact;
 use models::message::Command;
-use models::terms::actions::Event as Environment;
+use models::terms::Event as Environment;
 use models::terms::disks::DiskEvent;
 use sim_core::trace::Decision;
 use sim_core::{Action, Scratch};
 use sim_explain::stream::{Observed, View};
 use sim_formats::scenario::event::{AdminCommand, ElectionKind};
-use sim_formats::scenario::schema::{Faults, PartitionIndex, Scenario};
+use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_formats::trace::{Run, TraceFile};
 use sim_text::input::diagnostic::Diagnostic;
+use sim_tools::ids::PartitionIndex;
 
 use crate::conditions::{Situation, is_down};
 use crate::describe::process_name;

@@ -2,11 +2,9 @@
 
 use models::Kafka;
 use models::message::Command;
-use models::terms::Election;
-use models::terms::actions::{BatchTimer, CoordinatorTimer, Timer};
 use models::terms::migration::MigrationTimer;
-use models::terms::threads::Thread;
 use models::terms::tiered::TierTimer;
+use models::terms::{BatchTimer, CoordinatorTimer, Election, Thread, Timer};
 use sim_core::Action;
 
 use crate::pattern::{Clause, Event};

@@ -2,8 +2,9 @@
 
 use models::config::{ClientKind, Config};
 use models::rules::RELEASES;
+use models::terms::Code;
 use models::terms::disks::DirectoryChange;
-use models::terms::{BrokerId, Code};
+use models::terms::ids::BrokerId;
 use sim_core::Scratch;
 use sim_explain::stream::View;
 use sim_formats::scenario::event::AdminCommand;

@@ -5,12 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::coordinator::group::assignor::Assignor;
 use serde::Deserialize;
 use sim_cluster::Cluster;
-use sim_cluster::applications::{ConsumerChange, ConsumerSettings};
+use sim_cluster::applications::ConsumerSettings;
 use sim_core::Span;
 use sim_formats::build::build_session;
-use sim_tools::groups::Assignor;
+use sim_tools::command::steps::ConsumerChange;
 
 use super::coordinators::one_broker;
 

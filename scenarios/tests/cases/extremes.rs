@@ -1,6 +1,7 @@
 //! Each setting at its smallest and its largest value: a play ends, or the scenario is refused.
 
-use sim_cluster::play::{Ended, Options, Until, play};
+use sim_cluster::Ended;
+use sim_cluster::play::{Options, Until, play};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, Support, Unit};

@@ -1,9 +1,11 @@
 //! Cases about the defaults of client libraries by release, and about the clients of a search in a play.
 
-use sim_cluster::{Cluster, ProcessChange};
+use sim_cluster::Cluster;
 use sim_core::Span;
 use sim_formats::scenario::event::Event;
-use sim_formats::scenario::schema::{Acks, Client, NodeId};
+use sim_formats::scenario::schema::{Acks, Client};
+use sim_tools::command::process::ProcessChange;
+use sim_tools::ids::NodeId;
 
 use super::coordinators::one_broker;
 use super::{events, line, play_to_end, scenario, violated};

@@ -2,13 +2,14 @@
 
 use models::Kafka;
 use models::config::TimeModel;
-use models::terms::actions::{self, Timer};
-use sim_cluster::play::{Ended, Until};
+use models::terms::{self, Timer};
+use sim_cluster::Ended;
+use sim_cluster::play::Until;
 use sim_core::Action;
 use sim_core::trace::Decision;
 use sim_formats::build::build;
 use sim_formats::scenario::event::{Event, StopKind};
-use sim_formats::scenario::schema::NodeId;
+use sim_tools::ids::NodeId;
 
 use super::{events, line, play_to_end, played, played_until, scenario, violated};
 
@@ -74,7 +75,7 @@ fn two_days_without_work_are_skipped() {
         "{}",
         events(&played)
     );
-    let is_kill = |decision: &Decision<Kafka>| matches!(decision.action, Action::Environment(actions::Event::Kill(_)));
+    let is_kill = |decision: &Decision<Kafka>| matches!(decision.action, Action::Environment(terms::Event::Kill(_)));
     let times_out = |decision: &Decision<Kafka>| matches!(decision.action, Action::Fire(_, Timer::Request));
     let mut before = played.decisions.iter().take_while(|decision| !is_kill(decision));
     assert!(!before.any(times_out), "a fetch in progress goes on");

@@ -3,7 +3,7 @@
 use models::state::slots::Value;
 use models::terms::ids::{COUNTER_MAX, LeaderEpoch, Offset, RecordId};
 use models::world::limits::Counter;
-use sim_cluster::play::Ended;
+use sim_cluster::Ended;
 use sim_core::Span;
 
 use super::{events, line, played, violated};

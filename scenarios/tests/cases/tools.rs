@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use sim_cluster::play::{AfterViolation, Ended, Entry, Options, Played, Table, Until, play, play_and, table};
+use sim_cluster::play::{Options, Played, Table, Until, play, play_and, table};
 use sim_cluster::view::{Seen, View};
+use sim_cluster::{AfterViolation, Ended, Entry};
 
 use super::{events, played};
 

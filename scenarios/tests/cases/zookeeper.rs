@@ -2,11 +2,12 @@
 
 use checker::properties::applies::Need;
 use models::World;
-use models::replication::Role;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Partition};
 use scenarios::testing::check_seeds;
-use sim_cluster::play::{Entry, Played};
+use sim_cluster::Entry;
+use sim_cluster::play::Played;
 use sim_core::Span;
 use sim_formats::build::build;
 use sim_formats::scenario::config_value::ConfigValue;

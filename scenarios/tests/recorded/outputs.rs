@@ -1,11 +1,13 @@
 //! Reproduces every recorded output of the tools that print more than tables.
 
+use models::terms::ids::BrokerId;
+use sim_tools::ids::{PartitionIndex, TopicPartition};
 use sim_tools::tools::configs::{self, DescribedConfig, Entity, Listing};
 use sim_tools::tools::election::{ElectionResult, ElectionType, Scope, leader_election};
 use sim_tools::tools::features;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::storage::{self, AlreadyFormatted, DirectoryKind, LogDirectory};
 use sim_tools::tools::topics::{self, AdminCall, Failure, Timeout, TimeoutPhase, TopicRefusal};
-use sim_tools::tools::{BrokerId, PartitionIndex, ToolOutput, TopicPartition};
 
 use super::recording::{Command, commands};
 

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use sim_tools::tools::{BrokerId, ControlPlane, KafkaRelease};
+use models::rules::ControlPlane;
+use models::terms::ids::BrokerId;
+use sim_tools::tools::KafkaRelease;
 
 /// Folder of the recordings.
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/recordings");

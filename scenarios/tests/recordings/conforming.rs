@@ -2,7 +2,8 @@
 
 use std::fmt::Write;
 
-use sim_conform::{Blueprint, FileReport, Kinds, NotModelled, conform, not_modelled};
+use sim_cluster::NotModelled;
+use sim_conform::{Blueprint, FileReport, Kinds, conform, not_modelled};
 use sim_formats::recording::Recording;
 
 use super::{names, text};

@@ -2,8 +2,10 @@
 
 use std::fmt::Write;
 
-use sim_conform::{Hints, Kind, Preset, ToolOutcome, cells};
-use sim_formats::recording::{Content, LeaderEpoch, NodeId, PartitionState, Recording, TopicPartition};
+use sim_conform::{Hints, Kind, ToolOutcome, cells};
+use sim_formats::preset::Preset;
+use sim_formats::recording::{Content, PartitionState, Recording};
+use sim_tools::ids::{LeaderEpoch, NodeId, TopicPartition};
 
 use super::{names, text};
 
@@ -80,7 +82,7 @@ fn the_choices_of_a_recording_are_found() {
     );
     assert_eq!(cut.leader_in_metadata(30), None);
     let state = |leader, epoch, isr: &[u32]| PartitionState {
-        leader: sim_formats::recording::Leader::of(leader),
+        leader: sim_tools::ids::Leader::of(leader),
         epoch: LeaderEpoch(epoch),
         isr: isr.iter().map(|id| NodeId(*id)).collect(),
     };

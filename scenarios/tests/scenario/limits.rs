@@ -2,7 +2,8 @@
 
 use expect_test::{Expect, expect};
 use sim_formats::scenario::load::{FILE_BYTES_MAX, load};
-use sim_formats::scenario::validate::{BROKERS_MAX, CONTROLLERS_MAX, PARTITIONS_MAX, RECORDS_MAX};
+use sim_formats::scenario::validate::{BROKERS_MAX, CONTROLLERS_MAX, PARTITIONS_MAX};
+use sim_tools::command::tools::clients::RECORDS_MAX;
 
 use super::sample::{NAMES, said};
 

@@ -15,6 +15,7 @@ use sim_formats::scenario::ron_options;
 use sim_formats::scenario::schema::*;
 use sim_formats::scenario::start_state::{PartitionStart, StartState};
 use sim_text::input::time_span::TimeSpan;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use super::sample::{NAMES, SAMPLE};
 

@@ -1,8 +1,8 @@
 //! For each action and each observation: a sentence and its denial never both hold in every order, and what a run shows is possible.
 
-use models::authority;
 use models::metadata::Cluster;
 use models::terms::ids::{BrokerId, Partition};
+use models::world::authority;
 use sim_formats::trace::Replay;
 use sim_steps::{Orders, Played, Verdict};
 

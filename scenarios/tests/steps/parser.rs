@@ -2,7 +2,7 @@
 
 use expect_test::expect;
 use scenarios::builtin;
-use sim_core::rng::{Purpose, Stream};
+use sim_core::{Purpose, Stream};
 use sim_steps::Steps;
 use sim_steps::vocabulary::{CHAPTERS, PHRASES};
 

@@ -3,8 +3,9 @@
 use std::path::Path;
 
 use scenarios::builtin;
+use sim_explain::stream::API_NAMES;
 use sim_steps::Steps;
-use sim_steps::vocabulary::{API_NAMES, CHAPTERS, PHRASES, TIMERS, paraphrases};
+use sim_steps::vocabulary::{CHAPTERS, PHRASES, TIMERS, paraphrases};
 use sim_text::input::diagnostic::Kind;
 
 const START: &str =

@@ -1,9 +1,11 @@
 //! The driver with a clock is a second opinion: what one of its runs does, no search of steps may rule out.
 
-use models::terms::{Event, Node, Timer};
+use models::terms::ids::Node;
+use models::terms::{Event, Timer};
 use proptest::prelude::*;
 use proptest::sample::select;
-use sim_cluster::play::{AfterViolation, play_recorded};
+use sim_cluster::AfterViolation;
+use sim_cluster::play::play_recorded;
 use sim_explain::stream::{Cause, Fact, Party, State, Stream};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;

@@ -12,7 +12,7 @@ use kafka_protocol::messages::{
     ListConfigResourcesResponse, alter_configs_response, incremental_alter_configs_response,
 };
 use kafka_protocol::protocol::StrBytes;
-use models::message::Code;
+use models::terms::Code;
 use models::terms::ids::BrokerId;
 use sim_cluster::admin::{Admin, AdminError, NOT_MODELLED};
 use sim_tools::tools::configs::{ConfigSource, DescribedConfig, Entity, Synonym, is_dynamic, type_number};

@@ -8,7 +8,7 @@ use kafka_protocol::messages::TopicName;
 use kafka_protocol::protocol::StrBytes;
 use models::coordinator::group::Response;
 use models::coordinator::{Partitions, TopicPartition};
-use models::message::Code;
+use models::terms::Code;
 use models::terms::ids::{BrokerId, LeaderEpoch};
 use sim_cluster::admin::AdminError;
 use sim_cluster::external::Reply;

@@ -10,7 +10,8 @@ use kafka_protocol::messages::fetch_response::{
     AbortedTransaction, FetchableTopicResponse, NodeEndpoint, PartitionData,
 };
 use kafka_protocol::messages::{FetchRequest, FetchResponse};
-use models::message::{Code, Msg, Relayed};
+use models::message::{Msg, Relayed};
+use models::terms::Code;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset};
 use sim_cluster::external::CompletedTxn;
 use sim_formats::scenario::settings::SELECTOR;
@@ -195,7 +196,7 @@ fn read(
     let simulation = replicas.simulation();
     let preferred = preferred_replica(simulation, replica, &request.rack_id);
     let last_stable = simulation.cluster().last_stable_offset(broker, partition);
-    let is_visible = |batch: &&models::state::log::Batch| isolation != READ_COMMITTED || batch.end() <= last_stable;
+    let is_visible = |batch: &&models::terms::Batch| isolation != READ_COMMITTED || batch.end() <= last_stable;
     let log = simulation.log(broker, partition).ok_or(Code::NotLeaderOrFollower)?;
     let mut records = BytesMut::new();
     let mut until = from;

@@ -35,7 +35,7 @@ use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatu
 use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Encodable, HeaderVersion, Request};
 use models::coordinator::txn::Version;
-use models::terms::actions::Disk;
+use models::terms::Disk;
 use models::terms::ids::BrokerId;
 
 use crate::admin::AdminManager;
@@ -45,9 +45,8 @@ use crate::decode::decode;
 use crate::replicas::ReplicaManager;
 use crate::simulation::Simulation;
 use context::RequestContext;
-use convert::text;
-
 pub(crate) use context::{Origin, Reply};
+use convert::text;
 pub(crate) use groups::sender;
 
 /// Maximum size of a request without records in bytes.

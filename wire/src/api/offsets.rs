@@ -5,9 +5,10 @@ use kafka_protocol::messages::offset_for_leader_epoch_response::{EpochEndOffset,
 use kafka_protocol::messages::{
     ListOffsetsRequest, ListOffsetsResponse, OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse,
 };
-use models::message::{Code, EpochEnd, Msg, Relayed};
+use models::message::{EpochEnd, Msg, Relayed};
 use models::replication::Reader;
 use models::state::log::Log;
+use models::terms::Code;
 use models::terms::ids::{LeaderEpoch, Offset};
 
 use super::context::{Reply, RequestContext};

@@ -19,9 +19,9 @@ use kafka_protocol::messages::{
     DeleteRecordsResponse, DescribeLogDirsRequest, DescribeLogDirsResponse, ElectLeadersRequest, ElectLeadersResponse,
     ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse,
 };
-use models::message::{Code, Election};
 use models::replication::segments::LogSettings;
 use models::terms::ids::{BrokerId, Offset, Partition};
+use models::terms::{Code, Election};
 use sim_cluster::admin::{Admin, AdminError};
 
 use super::context::{Reply, RequestContext};

@@ -11,8 +11,9 @@ use kafka_protocol::messages::produce_response::{
 };
 use kafka_protocol::messages::{ProduceRequest, ProduceResponse, TopicName};
 use models::coordinator::{Partitions, TopicPartition};
-use models::message::{Acks, Code, Msg};
+use models::message::Msg;
 use models::terms::ids::{BrokerId, RecordId};
+use models::terms::{Acks, Code};
 use sim_cluster::external::{self, BatchTransaction, is_internal};
 use sim_formats::names::error_name;
 use uuid::Uuid;

@@ -12,7 +12,7 @@ use kafka_protocol::messages::{
     CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteTopicsRequest,
     DeleteTopicsResponse,
 };
-use models::message::Code;
+use models::terms::Code;
 use models::terms::ids::BrokerId;
 use sim_cluster::admin::{Admin, AdminError};
 use sim_cluster::external::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal};

@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
     ListTransactionsRequest, ListTransactionsResponse, WriteTxnMarkersRequest, WriteTxnMarkersResponse,
 };
 use models::coordinator::txn::{Marker, Metadata};
-use models::message::Code;
+use models::terms::Code;
 use sim_cluster::external::{ExternalRequest, TRANSACTIONS_TOPIC, is_internal};
 
 use super::context::{Reply, RequestContext};

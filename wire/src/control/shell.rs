@@ -4,14 +4,16 @@ use std::sync::PoisonError;
 
 use sim_cluster::ProcessState;
 use sim_core::{Instant, Span};
+use sim_shell::notes::{EnteredCommand, Lines};
 use sim_shell::processes::{self, Manager, Processes};
-use sim_shell::{EnteredCommand, Lines, Machine, OUTPUT_BYTES_MAX};
+use sim_shell::{Machine, OUTPUT_BYTES_MAX};
 use sim_tools::command::Command;
-use sim_tools::command::process::{Process, ProcessCommand};
+use sim_tools::command::process::ProcessCommand;
 use sim_tools::command::tools::Tool;
 use sim_tools::command::tools::kcat::Mode;
+use sim_tools::deployment::Process;
 use sim_tools::ids::NodeId;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::link::LinkFault;
 use super::{Control, role};

@@ -27,8 +27,9 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_cluster::timeline::Timeline;
 use sim_core::Span;
 use sim_tools::command::Command;
-use sim_tools::command::process::{Process, ProcessChange, ProcessCommand};
-use sim_tools::tools::ToolOutput;
+use sim_tools::command::process::{ProcessChange, ProcessCommand};
+use sim_tools::deployment::Process;
+use sim_tools::tools::output::ToolOutput;
 
 use crate::clock::{Clock, SystemClock};
 use crate::components::Components;

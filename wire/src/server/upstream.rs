@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use models::coordinator::TxnResult;
 use models::coordinator::txn::{Marker, Producer};
-use models::message::Acks;
+use models::terms::Acks;
 use models::terms::ids::Offset;
 use sim_cluster::external::ExternalRequest;
 

@@ -5,11 +5,12 @@
 //! of that record to the first leader that lacks it. A late window takes longer, because each command repeats the run
 //! from its start.
 
+use models::World;
 use models::config::TimeModel;
 use models::state::log::Log;
 use models::state::slots::Value;
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
-use models::{World, authority};
+use models::world::authority;
 use sim_cluster::losses::{Loss, LostRecord};
 use sim_cluster::state::replica_log;
 use sim_core::Span;

@@ -1,7 +1,7 @@
 //! The kinds of edges of the causality graph, and their words.
 
 use models::state::slots::Slot;
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::ids::Node;
 
 use crate::narrate::{Names, ReplayedTrace, short};

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use checker::damage::{Harm, rule_text};
-use models::decisions::partition_change::Choice;
 use models::fact::Fact;
+use models::terms::Choice;
 use models::terms::disks::DiskEffect;
 use models::terms::ids::{Node, RecordId};
 

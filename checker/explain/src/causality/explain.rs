@@ -3,16 +3,16 @@
 use std::collections::BTreeSet;
 
 use checker::damage::effect_clause;
+use checker::losses::CopyLossCause;
 use checker::properties::{Losses, find};
 use checker::watch::Violation;
-use models::decisions::partition_change::Choice;
-use models::message::Acks;
 use models::terms::disks::DirectoryChange;
 use models::terms::ids::BrokerId;
+use models::terms::{Acks, Choice};
 use sim_core::words::plural;
 
 use super::cause::{in_brackets, step_words};
-use super::loss::{Committed, CopyLossCause, Gone, LastElectableCopy, Loss, loss_of};
+use super::loss::{Committed, Gone, LastElectableCopy, Loss, loss_of};
 use super::text::{Paragraph, brokers, paragraph};
 use super::{Causality, Cause, LostMessage, disks};
 use crate::narrate::{Names, ReplayedTrace, partition_state};

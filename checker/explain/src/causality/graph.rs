@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::state::slots::Slot;
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::ids::Node;
 use petgraph::Direction;
 use petgraph::graph::{DiGraph, NodeIndex};

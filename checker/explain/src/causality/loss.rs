@@ -2,13 +2,13 @@
 //! final.
 
 use checker::damage::{Harm, is_cut_off, is_in_gap};
-pub use checker::losses::CopyLossCause;
-use models::decisions::partition_change::Choice;
+use checker::losses::CopyLossCause;
 use models::fact::Fact;
-use models::message::{Acks, FetchResult, Lane, Msg};
+use models::message::{FetchResult, Msg};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, RecordId};
+use models::terms::{Acks, Choice, Lane};
 
 use super::disks::harms;
 use super::{Causality, LostMessage};

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use models::client::Work;
-use models::replication::Role;
+use models::state::client::Work;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, Partition};
 

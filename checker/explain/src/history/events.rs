@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use models::message::{Acks, Code};
 use models::terms::ids::{Offset, RecordId};
+use models::terms::{Acks, Code};
 use sim_core::words::joined;
 
 /// An event in a client's history.

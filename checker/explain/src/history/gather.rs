@@ -1,9 +1,10 @@
 //! Extracts the client history from a replayed trace: what clients sent and received.
 
 use models::fact::Fact;
-use models::message::{Acks, Code, Command, Msg};
+use models::message::{Command, Msg};
 use models::state::slots::Slot;
 use models::terms::ids::{ClientId, Node, Offset, Partition, RecordId};
+use models::terms::{Acks, Code};
 use sim_core::Action;
 
 use super::{ClientEvent, What};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::message::Acks;
+use models::terms::Acks;
 use models::terms::ids::{Offset, RecordId};
 
 use super::{Anomaly, ClientEvent, Kind, What};

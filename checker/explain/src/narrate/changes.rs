@@ -1,18 +1,20 @@
 //! Lists the visible changes of a step, one per line: logs, high watermarks, roles, controller decisions, processes.
 
 use checker::damage::Flaws;
-use models::broker::{Disk, Life};
-use models::client::{Client, Work};
+use models::Kafka;
 use models::config::Config;
 use models::consensus::zab::member::Role as ServerRole;
-use models::control::zookeeper::ZooKeeper;
-use models::control::zookeeper::ensemble::ZkServer;
 use models::fact::Stored;
 use models::metadata::{BrokerState, Cluster, PartitionState};
+use models::state::broker::Life;
+use models::state::client::{Client, Work};
+use models::state::ensemble::ZkServer;
 use models::state::migration::MigrationDriver;
 use models::state::slots::{Slot, Value};
+use models::state::zookeeper::ZooKeeper;
+use models::terms::Disk;
 use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Listed, Offset, Partition, ServerId};
-use models::{Kafka, authority_of, authority_slot};
+use models::world::{authority_of, authority_slot};
 use sim_core::words::joined;
 use sim_core::{Model, Op};
 

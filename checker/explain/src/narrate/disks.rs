@@ -2,11 +2,11 @@
 
 use checker::damage::{Flaws, destroys_records, effect_clause, has_damage, is_cut_off, offsets_text};
 use models::fact::DiskFact;
-use models::message::{Code, FetchResult, Msg};
+use models::message::{FetchResult, Msg};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Event;
 use models::terms::disks::{Damage, DiskEffect, DiskEvent, FileFault};
 use models::terms::ids::{BrokerId, Partition, RecordId};
+use models::terms::{Code, Event};
 use sim_core::Action;
 use sim_core::words::plural;
 

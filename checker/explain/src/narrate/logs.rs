@@ -5,12 +5,14 @@ use std::fmt;
 
 use checker::damage::{Flaws, is_cut_off, is_in_gap, offsets_text};
 use checker::properties::shared::{ledger, log};
+use models::World;
 use models::metadata::PartitionState;
-use models::replication::Role;
-use models::state::log::{Batch, Log};
+use models::state::log::Log;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
+use models::terms::Batch;
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Listed, Offset, Partition};
-use models::{World, authority};
+use models::world::authority;
 use sim_core::words::joined;
 
 use super::names::or_none;

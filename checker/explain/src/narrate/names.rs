@@ -1,10 +1,10 @@
 //! Names of nodes, partitions, records and numbers in sentences: Kafka's names, and the scenario's client names.
 
 use models::config::Config;
-use models::consensus::net::NodeId;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, ClientId, Listed, Node, Partition, RecordId};
+use models::terms::members::NodeId;
 use sim_core::words::joined;
 
 use super::replayed::ReplayedTrace;

@@ -2,15 +2,13 @@
 
 use checker::damage::is_cut_off;
 use models::fact::{Ending, Fact, Progress, Stored};
-use models::message::Acks;
 use models::state::ledger::Promises;
 use models::state::log::Log;
 use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
-use models::terms::Lane;
-use models::terms::actions::{Event, Timer};
 use models::terms::disks::{DirectoryChange, DiskEvent};
 use models::terms::ids::{BrokerId, Listed, Node, Offset, Partition, RecordId};
+use models::terms::{Acks, Event, Lane, Timer};
 use sim_core::Action;
 use sim_core::words::plural;
 

@@ -8,18 +8,16 @@ mod threads;
 mod zookeeper;
 
 use checker::damage::event_sentence;
-use models::config::UncleanElection;
-use models::decisions::partition_change::Choice;
 use models::fact::Fact;
-use models::message::{Command, Election, FetchResult, Msg};
+use models::message::{Command, FetchResult, Msg};
 use models::metadata::PartitionState;
-use models::replication::Role;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{End, Event, Local, Timer};
 use models::terms::disks::LogCommand;
 use models::terms::ids::{BrokerId, ControllerId, LeaderEpoch, Listed, Node, Offset, Partition, TopicIndex};
 use models::terms::migration::MigrationCommand;
-use models::{authority_of, authority_slot};
+use models::terms::{Choice, Election, End, Event, Local, Timer, UncleanElection};
+use models::world::{authority_of, authority_slot};
 use sim_core::{Action, Input};
 
 use super::names::{Names, broker, count, log_of, records};

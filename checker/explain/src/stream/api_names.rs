@@ -5,9 +5,10 @@ use models::message::log_info::LogInfo;
 use models::message::migration::{DriverRequest, DriverResponse, MigrationMsg};
 use models::message::zk_control::Fate;
 use models::message::zookeeper::{Request as ZkRequest, Write, ZkResponse};
-use models::message::{Acks, AlterPartition, Code, EpochEnd, FetchResult, Msg, RequestedState, producing, raft};
+use models::message::{AlterPartition, EpochEnd, FetchResult, Msg, RequestedState, producing, raft};
 use models::metadata::{PartitionState, Record};
 use models::terms::ids::{BrokerId, LeaderEpoch, Node, Offset, Partition, RecordId};
+use models::terms::{Acks, Code};
 
 use crate::stream::scope::Scope;
 use crate::stream::step::Field;

@@ -1,13 +1,15 @@
 //! Decides from a state whether a partition takes writes with `acks=all`, and whether the control plane has a majority.
 
-use models::broker::{Disk, Life};
-use models::consensus::net::NodeId;
-use models::control::kraft::quorum::Roster;
-use models::replication::{Leading, Role};
+use models::World;
+use models::config::roster::Roster;
+use models::state::broker::Life;
+use models::state::replica::{Leading, Role};
 use models::state::slots::{Slot, Value};
+use models::terms::Disk;
 use models::terms::ids::{BrokerId, Node, Partition};
+use models::terms::members::NodeId;
+use models::world::authority;
 use models::world::migration::MigrationView;
-use models::{World, authority};
 use serde::Serialize;
 
 use crate::steps::ProcessStage;

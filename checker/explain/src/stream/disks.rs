@@ -1,9 +1,10 @@
 //! Finds the damage of a log, and the log directories of a broker that cannot be written.
 
 use checker::damage::Flaws;
-use models::broker::{Disk, Life};
+use models::state::broker::Life;
 use models::state::directories::Condition;
 use models::state::slots::{Slot, Value};
+use models::terms::Disk;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::Partition;
 

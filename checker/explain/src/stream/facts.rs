@@ -4,14 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::losses::{Acknowledged, Fate, Removal};
 use checker::properties::shared::ledger;
-use models::client::Work;
-use models::decisions::partition_change::Choice;
 use models::fact::Fact as Announced;
-use models::message::{Acks, Msg};
+use models::message::Msg;
+use models::state::client::Work;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
 use models::terms::tiered::TierFact;
-use models::{Kafka, World, authority};
+use models::terms::{Acks, Choice};
+use models::world::authority;
+use models::{Kafka, World};
 use sim_core::{Action, Op, Scratch};
 
 use crate::stream::scope::Scope;

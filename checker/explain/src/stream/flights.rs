@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use models::Kafka;
+use models::message::Msg;
 use models::message::coordination::Call;
-use models::message::{Lane, Msg};
 use models::state::slots::{Slot, Value};
+use models::terms::Lane;
 use models::terms::ids::Node;
 use sim_core::{Model, Op};
 

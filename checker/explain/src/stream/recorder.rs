@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use models::state::slots::Slot;
-use models::terms::actions::{Event, Timer as ModelTimer};
 use models::terms::ids::{BrokerId, Node, Partition, RecordId};
+use models::terms::{Event, Timer as ModelTimer};
 use models::{Kafka, World};
 use sim_core::trace::perform;
 use sim_core::{Action, Instant, Model, Scratch, Timed};

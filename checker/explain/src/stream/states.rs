@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use models::World;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Partition};
-use models::{World, authority};
+use models::world::authority;
 
 use crate::steps::{self, LogState, SlotState};
 use crate::stream::availability::{self, Writes};

@@ -4,13 +4,11 @@ use std::fmt;
 
 use checker::damage::{Flaws, effect_clause};
 use checker::losses::{CopyLossCause, LostCopy, Reason};
-use models::decisions::partition_change::Choice;
-use models::message::Lane;
-use models::terms::actions::Event;
 use models::terms::disks::{DirectoryIndex, DiskEffect};
 use models::terms::ids::{BrokerId, LeaderEpoch, Node, Offset};
 use models::terms::migration::Mode;
 use models::terms::tiered::{Extent, TierFact};
+use models::terms::{Choice, Event, Lane};
 use serde::{Serialize, Serializer};
 
 use crate::steps::{ProcessState, ReplicaState};
@@ -60,7 +58,7 @@ pub enum Cause {
     Timer {
         node: Party,
         #[serde(serialize_with = "as_text")]
-        timer: models::terms::actions::Timer,
+        timer: models::terms::Timer,
     },
     /// A fault, or its end.
     Fault(#[serde(serialize_with = "as_text")] Event),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::fact::Stored;
 use models::state::slots::{Slot, Value};
 use models::state::tiered::RemoteStore;
-use models::terms::Partition;
+use models::terms::ids::Partition;
 use models::terms::tiered::{Extent, StoreHealth};
 
 use crate::stream::scope::Scope;

@@ -1,10 +1,11 @@
 //! Reads the programs and the levels of a cluster that is upgraded or migrated.
 
+use models::World;
 use models::levels::Feature;
 use models::state::migration::{ControllerKind, DriverState, MigrationState};
 use models::state::slots::{Slot, Value};
+use models::world::authority;
 use models::world::migration::MigrationView;
-use models::{World, authority};
 
 use crate::stream::step::{Program, Versions};
 

@@ -3,7 +3,7 @@
 //! A *cell* stands for all states with one pair. The cells with the same sign and the same number of faults form a *group*.
 //! A run first draws a group and then a cell, so a rare sign is continued nearly as often as one that thousands of cells have.
 
-use models::terms::BrokerId;
+use models::terms::ids::BrokerId;
 use rustc_hash::FxHashMap;
 
 use crate::random::Random;

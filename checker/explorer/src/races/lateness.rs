@@ -6,7 +6,8 @@ use std::mem::discriminant;
 
 use models::Kafka;
 use models::state::slots::Slot;
-use models::terms::{Lane, Node, Timer};
+use models::terms::ids::Node;
+use models::terms::{Lane, Timer};
 use sim_core::{Action, SmallVec};
 
 use crate::random::Random;

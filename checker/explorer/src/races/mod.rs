@@ -19,13 +19,14 @@ use std::mem::discriminant;
 use checker::explore::{Found, Plan};
 use checker::properties::shared::ledger;
 use checker::witness::Reached;
-use models::client::Work;
+use models::World;
 use models::config::Config;
 use models::state::broker::Stage;
-use models::state::client::Client;
+use models::state::client::{Client, Work};
 use models::state::slots::{Slot, Value};
-use models::terms::{Fault, Partition};
-use models::{World, authority};
+use models::terms::faults::Fault;
+use models::terms::ids::Partition;
+use models::world::authority;
 use rustc_hash::FxHashMap;
 use sim_core::{Purpose, SmallVec};
 

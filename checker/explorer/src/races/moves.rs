@@ -4,9 +4,12 @@
 
 use std::mem::discriminant;
 
+use models::Kafka;
 use models::state::slots::Slot;
-use models::terms::{BrokerId, Event, Fault, Node, Timer};
-use models::{Kafka, authority};
+use models::terms::faults::Fault;
+use models::terms::ids::{BrokerId, Node};
+use models::terms::{Event, Timer};
+use models::world::authority;
 use sim_core::{Action, SmallVec};
 
 use super::lateness::Lateness;

@@ -9,7 +9,7 @@ use models::state::log::Log;
 use models::state::replica::{FetchState, Replica, Role};
 use models::state::slots::Value;
 use models::state::zk::{Phase, RequestPurpose, Then};
-use models::terms::BrokerId;
+use models::terms::ids::BrokerId;
 
 use super::state::{Age, Broker, Key, LogDifference, State, Symptoms};
 use super::threads::of_threads;

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use models::state::client::{Client, Work};
-use models::terms::{ClientId, Offset};
+use models::terms::ids::{ClientId, Offset};
 
 use super::state::{Age, Broker, State, Symptoms};
 

@@ -9,7 +9,7 @@ use models::state::application::{Attempt, Numbering, Position, Subscriber, Task,
 use models::state::client::Work;
 use models::state::coordinator::{Coordinator, Delivery};
 use models::state::slots::{Slot, Value};
-use models::terms::{BrokerId, ClientId, Partition};
+use models::terms::ids::{BrokerId, ClientId, Partition};
 
 use super::state::{State, Symptoms};
 

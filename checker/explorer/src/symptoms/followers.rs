@@ -5,7 +5,8 @@
 use std::cmp::Ordering;
 
 use models::state::replica::Role;
-use models::terms::{Disk, Node};
+use models::terms::Disk;
+use models::terms::ids::Node;
 
 use super::brokers::{self, Between, OfBroker};
 use super::in_flight::InFlight;

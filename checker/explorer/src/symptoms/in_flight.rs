@@ -5,7 +5,8 @@ use std::mem::{Discriminant, discriminant};
 use models::message::{FetchResult, Fetched, Msg, raft};
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
-use models::terms::{Lane, Node, Timer};
+use models::terms::ids::Node;
+use models::terms::{Lane, Timer};
 use sim_core::Action;
 
 use super::state::{Age, Key, State};

@@ -2,7 +2,7 @@
 
 use models::World;
 use models::state::migration::{ControllerKind, DriverState};
-use models::terms::Partition;
+use models::terms::ids::Partition;
 use models::world::migration::MigrationView;
 
 use super::state::Symptoms;

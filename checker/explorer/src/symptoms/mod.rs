@@ -26,7 +26,7 @@ mod threads;
 
 use models::World;
 use models::state::slots::Slot;
-use models::terms::{Node, Partition};
+use models::terms::ids::{Node, Partition};
 use rustc_hash::FxHashMap;
 
 use crate::archive::View;

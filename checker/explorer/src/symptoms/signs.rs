@@ -11,7 +11,8 @@ use models::state::log::Log;
 use models::state::raft_host::RaftManager;
 use models::state::replica::{FetchState, Leading, Replica, Role};
 use models::state::slots::{Slot, Value};
-use models::terms::{Batch, BrokerId, Node, Offset, Partition, UncleanElection};
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
+use models::terms::{Batch, UncleanElection};
 
 use super::brokers::{Standing, standing};
 use super::quorum::manager;

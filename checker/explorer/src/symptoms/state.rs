@@ -5,6 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
 
 use checker::properties::shared::ledger;
+use models::World;
 use models::metadata::{Cluster, PartitionState};
 use models::state::broker::Life;
 use models::state::client::Client;
@@ -12,8 +13,8 @@ use models::state::ledger::Ledger;
 use models::state::log::Log;
 use models::state::replica::Replica;
 use models::state::slots::{Slot, Value};
-use models::terms::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, TopicIndex};
-use models::{World, authority};
+use models::terms::ids::{BrokerId, ClientId, LeaderEpoch, Node, Offset, Partition, TopicIndex};
+use models::world::authority;
 use rustc_hash::FxHasher;
 use sim_core::SmallVec;
 

@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use sim_core::digest::Digest;
+use sim_core::Digest;
 
 /// The first bytes of the checkpoints of all builds.
 const FAMILY: &[u8] = b"sim.checkpoint/";

@@ -4,17 +4,15 @@ use std::ops::ControlFlow;
 
 use indexmap::IndexSet;
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use sim_core::chooser::ChoiceEnumerator;
-use sim_core::{Action, Effects, Offer, Op, SmallVec, outcome};
+use sim_core::{Action, ChoiceEnumerator, Effects, Offer, Op, SmallVec, outcome};
 
 use super::memory::{FOOTPRINT_MAX, Key, Run, Steps, pooled};
-use super::{Interned, Shareable, Successors, Worker};
-use super::{fair_cycle, plan};
+use super::{Interned, Shareable, Successors, Worker, fair_cycle, plan};
 use crate::engine::SearchVerdict;
-use crate::symbolic::limits::Limits;
+use crate::symbolic::limits::{Limits, SymbolicProgress};
 use crate::symbolic::run::{self, Counterexample};
 use crate::symbolic::source::{Duty, Instance, ModelSource, Offered, Outcome, Place, SlotChange, Source};
-use crate::symbolic::{FairCycles, SymbolicOptions, SymbolicProgress, SymbolicReport};
+use crate::symbolic::{FairCycles, SymbolicOptions, SymbolicReport};
 
 impl<M: Shareable> Interned<'_, M> {
     /// Returns the handlers of this world on numbers.

@@ -15,7 +15,8 @@ pub const NO_DEADLOCK: &str = "no-deadlock";
 /// It stores whole states, so the result is exact. It does not depend on the number of threads.
 ///
 /// ```
-/// # use sim_search::{Search, Steps, System, Verdict};
+/// # use sim_search::search::{Search, Verdict};
+/// # use sim_search::{Steps, System};
 /// # struct Dial;
 /// # impl System for Dial {
 /// #     type State = u8;

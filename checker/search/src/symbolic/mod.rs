@@ -36,8 +36,6 @@ mod trace;
 use sim_core::Model;
 use sim_core::trace::Decision;
 
-pub use limits::SymbolicProgress;
-
 use crate::engine::SearchVerdict;
 
 /// The bounds of a symbolic search.

@@ -6,11 +6,10 @@
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
-use super::SymbolicProgress;
 use super::actions::Actions;
 use super::cycles::{self, Cycles, Quiescent};
 use super::diagram::Edge;
-use super::limits::Limits;
+use super::limits::{Limits, SymbolicProgress};
 use super::open_node::OpenNode;
 use super::paths::first_path;
 use super::saturation::Saturation;

@@ -13,10 +13,10 @@ use models::state::slots::Slot;
 use models::terms::ids::{Node, Offset, Partition};
 use models::terms::{CoordinatorTimer, Lane, Timer};
 use models::{Kafka, World};
-use sim_search::system::Findings;
+use sim_search::Findings;
 
 use super::hosted::{self, ExtraStep, Hosted, ledger, switch};
-pub use super::hosted::{State, Step as Action};
+
 use super::members::{self, GROUP, name};
 use crate::Guard;
 

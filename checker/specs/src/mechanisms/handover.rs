@@ -6,11 +6,10 @@ use models::config::Config;
 use models::coordinator::group::member::Strategy;
 use models::rules::coordination::Rules;
 use models::{Kafka, World};
-use sim_search::system::Findings;
+use sim_search::Findings;
 
-pub use super::groups::OWNS_ONCE;
+use super::groups::OWNS_ONCE;
 use super::hosted::{self, ExtraStep, Hosted, switch};
-pub use super::hosted::{State, Step as Action};
 use super::members;
 use crate::Guard;
 

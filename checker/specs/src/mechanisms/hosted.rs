@@ -9,22 +9,21 @@ use std::sync::Arc;
 
 use checker::properties::shared;
 use checker::watch::Watch;
-use models::config::coordination::{Coordinated, NumberingConfig, Workload};
-use models::config::{Config, Coordination, PartitionConfig, TopicConfig};
+use models::config::coordination::{Coordinated, Coordination, NumberingConfig, Workload};
+use models::config::{Config, PartitionConfig, TopicConfig};
 use models::message::coordination::Call;
 use models::message::{Command, Msg};
 use models::rules::coordination::Rules;
 use models::rules::{Features, Switch};
-use models::settle::settled;
 use models::state::ledger::Ledger;
 use models::state::slots::{Slot, Value};
 use models::terms::faults::Faults;
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, TopicIndex};
 use models::terms::{Lane, Timer};
+use models::world::settle::settled;
 use models::{Kafka, World};
-use sim_core::chooser::ChoiceEnumerator;
-use sim_core::{Action, Enabled, Offer, Property, Scratch, Shared, register};
-use sim_search::system::{Findings, Steps, System};
+use sim_core::{Action, ChoiceEnumerator, Enabled, Offer, Property, Scratch, Shared, register};
+use sim_search::{Findings, Steps, System};
 
 use crate::Guard;
 

@@ -7,10 +7,9 @@ use models::rules::coordination::{Rules, UnknownProducer};
 use models::terms::ids::{Node, RecordId, TopicIndex};
 use models::terms::{Event, Lane};
 use models::{Kafka, World};
-use sim_search::system::Findings;
+use sim_search::Findings;
 
 use super::hosted::{self, DATA, ExtraStep, Hosted, LEADER, PRODUCER, ledger};
-pub use super::hosted::{State, Step as Action};
 use crate::Guard;
 
 /// No record is appended twice.

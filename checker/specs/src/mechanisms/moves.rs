@@ -12,10 +12,11 @@ use models::state::directories::{Condition, LogDirectories};
 use models::state::slots::{Slot, Value};
 use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent, LogCommand};
 use models::terms::faults::Faults;
-use models::terms::{BrokerId, Event, Node, Timer};
+use models::terms::ids::{BrokerId, Node};
+use models::terms::{Event, Timer};
 use models::{Kafka, World};
 use sim_core::Action;
-use sim_search::system::Findings;
+use sim_search::Findings;
 
 use super::hosted::{DATA, ExtraStep, Hosted, system, violates};
 use crate::Guard;

@@ -4,7 +4,7 @@ use std::fmt::{self, Display, Formatter};
 use std::ops::ControlFlow;
 
 use sim_search::search::{Progress, Report, Search};
-use sim_search::system::{Findings, Steps, System};
+use sim_search::{Findings, Steps, System};
 
 use super::{groups, handover, idempotence, moves, tiered, transactions};
 use crate::storage::{cleaner, recovery, timestamps};

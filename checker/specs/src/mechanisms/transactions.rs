@@ -11,10 +11,9 @@ use models::state::slots::{Slot, Value};
 use models::terms::ids::{Node, TransactionIndex};
 use models::terms::{CoordinatorTimer, Event, Lane, Timer};
 use models::{Kafka, World};
-use sim_search::system::Findings;
+use sim_search::Findings;
 
 use super::hosted::{self, DATA, ExtraStep, Hosted, LEADER, PRODUCER, ledger, switch};
-pub use super::hosted::{State, Step as Action};
 use crate::Guard;
 
 /// Readers of committed records see all records of a committed transaction, and no other ones.

@@ -2,13 +2,14 @@
 //! majority. The search proceeds in rounds. A round is a timeout or a fault with all its consequences, because timeouts
 //! are far longer than round trips.
 
-use models::consensus::net::{Epoch, Layer, LinkHealing, Links, NodeId, Slot};
+use models::consensus::net::{Layer, LinkHealing, Links, Slot};
 use models::consensus::raft::member::Role;
 use models::consensus::raft::settle::{goes_on, settled};
 use models::consensus::raft::{Config, Raft, Timer, Value, World};
+use models::terms::members::{Epoch, NodeId};
 use sim_core::{Action, Model, Offer, Op, Scratch};
 use sim_search::search::liveness::{Goal, Graph};
-use sim_search::system::{Steps, System};
+use sim_search::{Steps, System};
 
 use super::answer::Answer;
 
@@ -57,7 +58,7 @@ impl<'c> Rounds<'c> {
     }
 }
 
-fn member(world: &World<'_>, id: NodeId) -> models::consensus::raft::Member {
+fn member(world: &World<'_>, id: NodeId) -> models::consensus::raft::member::Member {
     match world.get(Slot::Member(id)) {
         Value::Member(member) => member.clone(),
         other => panic!("the slot of a member holds {other:?}"),

@@ -12,10 +12,10 @@
 mod answer;
 mod checks;
 pub mod liveness;
-pub mod model;
+pub(crate) mod model;
 pub mod raft;
 pub mod rule_tests;
-pub mod sampling;
+pub(crate) mod sampling;
 pub mod zab;
 
 pub use model::{QuorumModel, Searched, Step};

@@ -1,13 +1,14 @@
 //! Properties and witnesses of the metadata quorum.
 
-use models::consensus::net::{Lane, Layer, NodeId, Slot};
+use models::consensus::net::{Layer, Slot};
 use models::consensus::raft;
-use models::consensus::raft::ledger::Committed;
-use models::consensus::raft::log::{Content, entries};
-use models::consensus::raft::member::Role;
+use models::consensus::raft::ledger::{Committed, Fact, Ledger};
+use models::consensus::raft::member::{Member, Role};
 use models::consensus::raft::settle::goes_on;
-use models::consensus::raft::{Config, Controller, Fact, Ledger, Log, Member, Raft, Value, World};
+use models::consensus::raft::{Config, Controller, Log, Raft, Value, World};
+use models::message::raft::{Content, entries};
 use models::terms::ids::Offset;
+use models::terms::members::{Lane, NodeId};
 use sim_core::{Action, Failure, Offer, Op, Property, Registered, StepProperty, register, view};
 use sim_search::interned::{AtRest, Mirror};
 

@@ -3,7 +3,8 @@
 use std::ops::{ControlFlow, Range};
 
 use models::consensus::net::{Faults, Kind, Layer, LinkHealing};
-use models::consensus::raft::{Config, Rules};
+use models::consensus::raft::Config;
+use models::consensus::raft::rules::Rules;
 use models::consensus::zab;
 use models::rules::Switch;
 use sim_search::engine::{BfsOptions, SearchError, SearchReport, SearchVerdict};

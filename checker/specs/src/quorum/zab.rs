@@ -1,9 +1,11 @@
 //! Properties and witnesses of a ZooKeeper ensemble: all servers apply one sequence of transactions.
 
-use models::consensus::net::{Lane, Layer, NodeId, Slot};
-use models::consensus::zab::member::{Role, Stage, Txn, txns};
+use models::consensus::net::{Layer, Slot};
+use models::consensus::zab::member::{Log, Member, Role, Stage};
 use models::consensus::zab::settle::goes_on;
-use models::consensus::zab::{Config, Fact, Ledger, Log, Member, Value, Zab};
+use models::consensus::zab::{Config, Fact, Ledger, Value, Zab};
+use models::message::zab::{Txn, txns};
+use models::terms::members::{Lane, NodeId};
 use sim_core::{Action, Failure, Offer, Op, Property, StepProperty, register, view};
 use sim_search::interned::AtRest;
 

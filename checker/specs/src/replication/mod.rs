@@ -9,11 +9,12 @@ mod state;
 
 use std::fmt::{self, Display, Formatter};
 
-use sim_search::system::{Findings, Steps, System};
+use sim_search::{Findings, Steps, System};
 
 use super::replicas::{MAX_REPLICAS, Replica, ReplicaSet, renamings};
 use super::{BoundsError, Symmetry};
 use crate::bounds::in_range;
+
 pub use state::{LeaderEpoch, MAX_LEADER_EPOCH, MAX_LOG_SIZE, MAX_RECORDS, State};
 
 /// Truncation and fencing rules.

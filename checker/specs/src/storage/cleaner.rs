@@ -5,7 +5,7 @@
 use std::fmt::{self, Display, Formatter};
 
 use models::replication::segments::{Bounds, LogFiles, LogSettings, Segment, StoredBatch, StoredRecord};
-use sim_search::system::{Findings, Steps, System};
+use sim_search::{Findings, Steps, System};
 
 use crate::Guard;
 
@@ -36,7 +36,7 @@ pub enum Policy {
 /// ```
 /// use sim_specs::Guard;
 /// use sim_specs::storage::cleaner::{Cleaner, Policy};
-/// use sim_search::{Search, Verdict};
+/// use sim_search::search::{Search, Verdict};
 ///
 /// let cleaner = Cleaner::new(Policy::Compact, 3);
 /// assert!(matches!(Search::breadth_first().run(&cleaner).verdict, Verdict::Holds));

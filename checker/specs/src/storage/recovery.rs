@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use sim_search::system::{Findings, Steps, System};
+use sim_search::{Findings, Steps, System};
 
 use crate::Guard;
 
@@ -18,7 +18,7 @@ const ROLLED: &str = "segment-rolled";
 /// ```
 /// use sim_specs::Guard;
 /// use sim_specs::storage::recovery::Recovery;
-/// use sim_search::{Search, Verdict};
+/// use sim_search::search::{Search, Verdict};
 ///
 /// let today = Recovery::new(3);
 /// assert!(matches!(Search::breadth_first().run(&today).verdict, Verdict::Holds));

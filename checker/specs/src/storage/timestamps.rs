@@ -3,7 +3,7 @@
 use std::fmt::{self, Display, Formatter};
 
 use models::replication::segments::{Bounds, LogFiles};
-use sim_search::system::{Steps, System};
+use sim_search::{Steps, System};
 
 use crate::Guard;
 use crate::storage::cleaner::{batch, one_batch_segments};
@@ -25,7 +25,7 @@ const FAR: i8 = 9;
 /// ```
 /// use sim_specs::Guard;
 /// use sim_specs::storage::timestamps::Timestamps;
-/// use sim_search::{Search, Verdict};
+/// use sim_search::search::{Search, Verdict};
 ///
 /// let limited = Timestamps::new(2);
 /// assert!(matches!(Search::breadth_first().run(&limited).verdict, Verdict::Holds));

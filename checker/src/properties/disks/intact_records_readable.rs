@@ -25,7 +25,7 @@ pub const ABOUT: About = About {
 /// Checks the final, quiescent world.
 pub(in crate::properties) fn check(world: &World<'_>) -> Result<(), Failure> {
     let Some(quiet) = Quiet::new(world) else { return Ok(()) };
-    let ledger = ledger(world.get(models::state::Slot::Ledger));
+    let ledger = ledger(world.get(models::state::slots::Slot::Ledger));
     for (partition, state) in quiet.partitions() {
         let Some(leader) = quiet.serving_leader(partition, state) else {
             continue;

@@ -3,7 +3,7 @@
 
 use models::World;
 use models::replication::Reader;
-use models::state::Slot;
+use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, Listed};
 use sim_core::Failure;
 

@@ -3,7 +3,7 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::terms::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::view::{TieredReplica, failure_at, tiered_replicas};

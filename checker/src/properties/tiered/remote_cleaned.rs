@@ -3,7 +3,7 @@
 
 use models::World;
 use models::state::tiered::RemoteSegment;
-use models::terms::Offset;
+use models::terms::ids::Offset;
 use models::terms::tiered::Extent;
 use sim_core::Failure;
 

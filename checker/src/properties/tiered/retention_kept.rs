@@ -3,8 +3,8 @@
 
 use models::Kafka;
 use models::config::Config;
+use models::terms::ids::{BrokerId, Partition};
 use models::terms::tiered::Extent;
-use models::terms::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::view::{TieredReplica, check_log_start, failure_at, tiered_replicas};

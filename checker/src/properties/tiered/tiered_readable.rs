@@ -1,12 +1,10 @@
 //! The leader can read each record between its log start and its local segments from the remote store.
 //! Formula, assumptions and source: [`ABOUT`].
 
-use models::Kafka;
-use models::World;
 use models::config::Config;
 use models::replication::read_remote;
-use models::terms::Offset;
-use models::terms::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Offset, Partition};
+use models::{Kafka, World};
 use sim_core::{Failure, Property};
 
 use super::view::{TieredReplica, failure_at, serving_leaders, tiered_replicas};

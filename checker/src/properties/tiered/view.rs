@@ -8,8 +8,8 @@ use models::state::ledger::Ledger;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::state::tiered::RemoteStore;
+use models::terms::ids::{BrokerId, Offset, Partition};
 use models::terms::tiered::RemoteStorage;
-use models::terms::{BrokerId, Offset, Partition};
 use models::{Kafka, World};
 use sim_core::Failure;
 

@@ -1,9 +1,10 @@
 //! Each registered broker and each voter supports all finalized feature levels.
 //! Formula, assumptions and source: [`ABOUT`].
 
+use models::Kafka;
 use models::config::Config;
 use models::state::slots::{Slot, Value};
-use models::{Kafka, authority_of, authority_slot};
+use models::world::{authority_of, authority_slot};
 use sim_core::{Failure, Property, View};
 
 use crate::properties::About;

@@ -4,10 +4,9 @@
 use std::mem::{Discriminant, discriminant};
 
 use models::Kafka;
-use models::message::Lane;
 use models::state::slots::Slot;
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::Fault;
+use models::terms::{Event, Lane, Timer};
 use sim_core::{Action, Candidate, Sampler, Stream};
 
 /// Picks among the enabled classes with equal probability, and then among the actions of the class.

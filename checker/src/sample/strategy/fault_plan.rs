@@ -173,7 +173,7 @@ mod tests {
     #[test]
     fn a_run_ends_where_nothing_goes_on_and_nothing_is_planned() {
         let kill = Candidate {
-            action: Action::Environment(models::terms::actions::Event::Kill(models::terms::ids::BrokerId(1))),
+            action: Action::Environment(models::terms::Event::Kill(models::terms::ids::BrokerId(1))),
             spends: Some(Fault::Kill),
         };
         let mut plan = plan(0, 0);

@@ -4,9 +4,10 @@
 
 use std::hash::{Hash, Hasher};
 
-use models::replication::{Replica, Role};
+use models::state::replica::{Replica, Role};
 use models::state::slots::Value;
-use models::{Kafka, World, authority_of};
+use models::world::authority_of;
+use models::{Kafka, World};
 use rustc_hash::{FxHashSet, FxHasher};
 use sim_core::trace::Decision;
 use sim_core::{Purpose, Stream};

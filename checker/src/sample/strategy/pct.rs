@@ -10,7 +10,7 @@
 use models::Kafka;
 use models::config::Config;
 use models::state::slots::Slot;
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::ids::Node;
 use rustc_hash::FxHashMap;
 use sim_core::{Action, Candidate, Purpose, Sampler, Stream};

@@ -3,11 +3,10 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::message::Lane;
 use models::state::slots::Slot;
-use models::terms::actions::{Event, Timer};
 use models::terms::faults::Fault;
 use models::terms::ids::Node;
+use models::terms::{Event, Lane, Timer};
 use rustc_hash::FxHashMap;
 use sim_core::{Action, Candidate, Enabled, Purpose, Sampler, Selected, Stream};
 

@@ -1,7 +1,8 @@
 //! Timed sampling: a discrete-event scheduler with random latencies, and with faults and commands at random times.
 
-use models::terms::Fault;
-use models::{Kafka, World, latency};
+use models::terms::faults::Fault;
+use models::world::latency;
+use models::{Kafka, World};
 use sim_core::{Action, Candidate, Enabled, Instant, Offer, Purpose, Seeded, Span, StepProperty, Stream, Timed};
 
 use crate::sample::Run;

@@ -2,6 +2,7 @@
 
 pub mod report;
 
+use checker::properties::Harm;
 use scenarios::diagnosis::answer::{self, Answer, timed};
 use serde_json::{Value, json};
 use sim_formats::trace::Violated;
@@ -28,7 +29,7 @@ impl<'o> Outcome<'o> {
         let mut outcomes = timed::of_trace(&played.trace);
         // A steps file calls a record lost if only a process that stays down has it, and the verdict must agree with it.
         if steps.expected_loss().is_some() {
-            let is_missing_record = |outcome: &&mut answer::Outcome| outcome.harm == answer::Harm::BrokenInvariant;
+            let is_missing_record = |outcome: &&mut answer::Outcome| outcome.harm == Harm::BrokenInvariant;
             for outcome in outcomes.iter_mut().filter(is_missing_record) {
                 *outcome = outcome.clone().without_restart();
             }
@@ -36,9 +37,9 @@ impl<'o> Outcome<'o> {
         // A steps file also calls a record lost that was committed but not acknowledged, and the verdict must agree with it.
         if let (Some(record), Some(first)) = (steps.expected_loss(), outcomes.first_mut())
             && played.verdict == sim_steps::Verdict::AsExpected
-            && (first.harm, first.relief, first.subject.as_str()) == (answer::Harm::BrokenInvariant, None, record)
+            && (first.harm, first.relief, first.subject.as_str()) == (Harm::BrokenInvariant, None, record)
         {
-            first.harm = answer::Harm::Lost;
+            first.harm = Harm::Lost;
             first.reason = format!("{record} was committed, and the elected leader does not have it");
         }
         Self {
@@ -118,7 +119,7 @@ pub fn verdict_of(order: &OneOrder) -> answer::Verdict {
 }
 
 pub fn losses(order: &OneOrder) -> impl Iterator<Item = String> {
-    let word = answer::Verdict::Harm(answer::Harm::Lost);
+    let word = answer::Verdict::Harm(Harm::Lost);
     (order.lost.iter()).map(move |it| format!("{word}: {it} was acknowledged or committed, and is gone"))
 }
 

@@ -2,12 +2,14 @@
 
 use std::ops::RangeInclusive;
 
+use scenarios::diagnosis::answer::Exit;
 use scenarios::diagnosis::answer::text::Line as Paragraph;
 use scenarios::diagnosis::answer::{self, Expected, timed};
 use scenarios::diagnosis::gaps;
 use serde_json::{Value, json};
 use sim_classes::steps::InModel;
 use sim_cluster::losses::Loss;
+use sim_core::words::counted;
 use sim_formats::scenario::schema::Control;
 use sim_formats::trace::Violated;
 use sim_steps::pattern::{Clause, Event, Happening, Pattern, Who};
@@ -16,8 +18,7 @@ use sim_steps::{Line, Mark, Obstacle, Played, Steps, Verdict};
 use super::Outcome;
 use crate::answers::{harmed, outcomes};
 use crate::classes::in_model_json;
-use crate::exit::Exit;
-use crate::process::output::{Output, Tone, counted, labelled_rows};
+use crate::process::output::{Output, Tone, labelled_rows};
 use crate::report::{Report, each, sparse};
 use crate::traces;
 

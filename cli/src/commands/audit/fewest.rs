@@ -1,12 +1,12 @@
 //! Prints the second table of `sim audit`: the fewest faults in a row for each harm.
 
 use sim_advisor::audit::{ALL_ORDERS_MAX, Answer, Condition, Question};
+use sim_core::words::{counted, truncated_list};
 use sim_text::input::quote::quoted;
-use sim_text::input::spelling::listed;
 
 use super::{AuditReport, ChangeResult, GroupResult};
 use crate::args::Audit;
-use crate::process::output::{Output, counted};
+use crate::process::output::Output;
 
 /// Number of partitions that a heading lists.
 const NAMES_MAX: usize = 3;
@@ -79,7 +79,7 @@ fn print_group(out: &mut Output, audited: &AuditReport<'_>, answered: &GroupResu
     writeln!(
         out,
         "\n{}   {}, {}, min.insync.replicas={}{}",
-        listed(&group.partitions, NAMES_MAX),
+        truncated_list(&group.partitions, NAMES_MAX),
         counted(condition.replicas.len(), "replica"),
         in_sync(condition),
         condition.min_isr,
@@ -97,7 +97,10 @@ fn print_group(out: &mut Output, audited: &AuditReport<'_>, answered: &GroupResu
                 None => ("0".to_owned(), "already so".to_owned()),
                 Some(first) => ("0".to_owned(), format!("none, if broker {first} returns first")),
             },
-            Answer::Fewest(weakness) => (weakness.hard().to_string(), listed(&weakness.faults, usize::MAX)),
+            Answer::Fewest(weakness) => (
+                weakness.hard().to_string(),
+                truncated_list(&weakness.faults, usize::MAX),
+            ),
             Answer::Never => (String::new(), "even if all in-sync replicas fail".to_owned()),
             Answer::NotTried(reason) => (String::new(), (*reason).to_owned()),
             Answer::Survives(_) => (String::new(), String::new()),

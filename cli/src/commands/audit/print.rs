@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use scenarios::diagnosis::answer::text::{Line, under};
 use scenarios::diagnosis::answer::{Outcome, phrases};
+use scenarios::diagnosis::known::bug_name;
 use sim_advisor::audit::{Answer, FaultKind, Impact, Limits, Question, Weakness};
 use sim_advisor::survival::{Advice, Table};
-use sim_core::words::{joined, labelled_list, prose_list};
+use sim_core::words::{counted, joined, labelled_list, prose_list, truncated_list};
 use sim_formats::scenario::schema::{Acks, Control, Faults};
 use sim_text::input::quote::quoted;
-use sim_text::input::spelling::listed;
 use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
 use super::{AuditReport, Layout, fewest};
-use crate::process::output::{Output, Verbosity, counted};
+use crate::process::output::{Output, Verbosity};
 use crate::racks;
 
 /// Number of partitions that a line lists.
@@ -84,7 +84,7 @@ fn failures(audited: &AuditReport<'_>, tables_max: usize) -> Vec<Line> {
         if audited.answered.len() > 1 {
             lines.push(Line::Bare(format!(
                 "{}: {}",
-                listed(&table.partitions, NAMES_MAX),
+                truncated_list(&table.partitions, NAMES_MAX),
                 table.settings()
             )));
         }
@@ -157,7 +157,7 @@ fn assumed_placement(audited: &AuditReport<'_>) -> Vec<String> {
     if count.is_some() && *is_pasted {
         all.push(format!(
             "the racks are {}",
-            listed(cluster.racks.iter().map(|(id, rack)| format!("{id}={rack}")), 6)
+            truncated_list(cluster.racks.iter().map(|(id, rack)| format!("{id}={rack}")), 6)
         ));
     }
     if !cluster.racks.is_empty() && !control.unplaced_brokers.is_empty() {
@@ -202,7 +202,7 @@ pub(super) fn assumptions(audited: &AuditReport<'_>) -> Vec<String> {
     if !silent.is_empty() {
         all.push(format!(
             "min.insync.replicas=1 for {}: the table shows no value; `--min-isr` sets it",
-            listed(silent, NAMES_MAX)
+            truncated_list(silent, NAMES_MAX)
         ));
     }
     let mut partitions = cluster.topics.iter().flat_map(|topic| &topic.partitions);
@@ -225,7 +225,7 @@ pub(super) fn assumptions(audited: &AuditReport<'_>) -> Vec<String> {
     if !implied.topics.is_empty() {
         all.push(format!(
             "{}: as the settings would create them",
-            listed(implied.topics.iter().map(|topic| &topic.name), NAMES_MAX)
+            truncated_list(implied.topics.iter().map(|topic| &topic.name), NAMES_MAX)
         ));
     }
     all
@@ -291,7 +291,7 @@ fn races(audited: &AuditReport<'_>) -> Vec<Line> {
         cluster.base.preset,
         joined(settings, "")
     );
-    let bugs = prose_list(audited.survival.races.iter().map(|name| phrases::bug_name(name)), "or");
+    let bugs = prose_list(audited.survival.races.iter().map(|name| bug_name(name)), "or");
     let mut text = "not searched here".to_owned();
     if !bugs.is_empty() {
         text += &format!(". In one, the bug {bugs} may lose a record");

@@ -5,7 +5,9 @@ mod session;
 
 use models::Kafka;
 use models::config::TimeModel;
+use scenarios::diagnosis::answer::Exit;
 use sim_core::trace::Decision;
+use sim_core::words::counted;
 use sim_core::{Action, Recorded, Scratch};
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::trace::{Run, TraceFile, what};
@@ -13,9 +15,8 @@ use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::Branch;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::loaded::{self, LoadedTrace, QUIET_STEPS_MAX, harmless_step};
-use crate::process::output::counted;
 use crate::{trace_position, traces};
 
 /// The word for leaving out the next step.

@@ -3,16 +3,17 @@
 use std::collections::BTreeSet;
 
 use models::terms::ids::BrokerId;
+use scenarios::diagnosis::answer::Exit;
 use sim_cluster::losses::{self, State};
 use sim_cluster::play::{Options, Played, Until, play};
+use sim_core::words::counted;
 use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::quote::quoted;
 
 use crate::call::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::loaded::LoadedTrace;
-use crate::process::output::counted;
 use crate::traces;
 
 const ACTIONS: &str = "start ID, stop ID, kill ID, elect unclean, elect preferred, nothing";
@@ -137,7 +138,7 @@ fn still_possible(scenario: &Scenario, mut script: Vec<Event>, later: Vec<Event>
 /// Describes the end of a play: its partitions without a leader, and its lost records.
 fn outcome(played: &Played) -> String {
     let world = played.world();
-    let leaderless = models::authority(&world)
+    let leaderless = models::world::authority(&world)
         .partitions()
         .filter(|(_, state)| state.leader.is_none())
         .count();

@@ -1,10 +1,11 @@
 //! `sim branch` for a session: adds or leaves out a command, and keeps the requests of the clients.
 
+use scenarios::diagnosis::answer::Exit;
 use sim_text::input::quote::quoted;
 
 use crate::args::Branch;
 use crate::call::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::loaded::window::{seconds, time};
 use crate::traces;
 

@@ -1,10 +1,9 @@
 //! The data of an answer of `sim check` with its saved traces, for its text and its JSON.
 
 use models::terms::faults::Fault;
-use scenarios::ask::check::Checked;
-use scenarios::ask::{Findings, Question};
-use scenarios::diagnosis::answer::Answer;
+use scenarios::ask::{Checked, Findings, Question};
 use scenarios::diagnosis::answer::text::Line;
+use scenarios::diagnosis::answer::{Answer, Exit};
 use serde::Serialize;
 use sim_core::Budget;
 use sim_text::renamed::current_name;
@@ -13,7 +12,7 @@ use crate::answers::known::SavedViolation;
 use crate::answers::outcomes;
 use crate::args::Check;
 use crate::call::Call;
-use crate::exit::{CallError, Exit};
+use crate::exit::CallError;
 use crate::subject::Subject;
 use crate::traces;
 

@@ -3,7 +3,7 @@
 use checker::properties::no_acked_loss;
 use models::config::TimeModel;
 use models::terms::faults::Fault;
-use scenarios::ask::check::AcceptedLoss;
+use scenarios::ask::AcceptedLoss;
 use scenarios::diagnosis::answer::Outcome;
 use scenarios::diagnosis::answer::text::Line;
 use sim_formats::build::left_out;

@@ -1,7 +1,7 @@
 //! The answer of `sim check` as JSON.
 
 use models::config::TimeModel;
-use scenarios::ask::check::{AcceptedLoss, Cycles, Verdict};
+use scenarios::ask::{AcceptedLoss, Cycles, Verdict};
 use scenarios::diagnosis::search::Coverage;
 use serde_json::{Value, json};
 use sim_formats::build::{left_out, uncounted_losses};

@@ -8,8 +8,9 @@ mod report;
 mod state_graph;
 mod workers;
 
-use scenarios::ask::check::{self, Reductions};
 use scenarios::ask::{self, Question};
+use scenarios::ask::{Reductions, setup, take_part};
+use sim_core::words::grouped;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::search::Order as SearchOrder;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -21,7 +22,6 @@ use crate::exit::{CallError, CommandResult};
 use crate::input::TOUR;
 use crate::process::crash;
 use crate::process::memory::MemoryLimit;
-use crate::process::output::grouped;
 use crate::search_host::SearchHost;
 use crate::settings::{Settings, Source};
 use crate::subject::{self, expect_on_tour};
@@ -49,7 +49,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     let refuse = |problem: Box<Diagnostic>| refusal(*problem, subject.given);
     let host = SearchHost::new(call, args.budget, &scenario.preset, &name);
     if let Some(process @ 1..) = args.process {
-        let (report, exit) = check::take_part(&question, &host).map_err(refuse)?;
+        let (report, exit) = take_part(&question, &host).map_err(refuse)?;
         drop(host);
         checkpoint::finish(call, &question, &report);
         let states = grouped(report.states);
@@ -137,7 +137,7 @@ fn open_files(
     if args.checkpoint.is_none() && args.workers.is_none() && args.save_graph.is_none() {
         return Ok(None);
     }
-    let built = check::setup(question).map_err(|problem| refusal(*problem, given))?;
+    let built = setup(question).map_err(|problem| refusal(*problem, given))?;
     let reductions = Reductions::of(question, &question.exhaustive.cluster(&built)).names();
     let kills = if question.exhaustive.kills_only_brokers {
         BROKER_KILL

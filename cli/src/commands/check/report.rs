@@ -3,10 +3,12 @@
 use checker::properties::applies::summary;
 use checker::witness;
 use models::rules::{Features, Reads, Truncation};
-use scenarios::ask::check::{Cycles, SymbolicExtent, Verdict};
+use scenarios::ask::{Cycles, SymbolicExtent, Verdict};
 use scenarios::diagnosis::answer;
+use scenarios::diagnosis::answer::Exit;
 use scenarios::diagnosis::answer::text::Line;
 use serde_json::Value;
+use sim_core::words::{counted, grouped};
 use sim_search::engine::SearchVerdict;
 use sim_search::search::Traces;
 
@@ -16,8 +18,7 @@ use crate::answers::outcomes::{self, Again};
 use crate::answers::search_report::{print_explored, print_property_lines, print_wrapped};
 use crate::answers::{harmed, pairs};
 use crate::args::{Check, Order};
-use crate::exit::Exit;
-use crate::process::output::{Output, Verbosity, counted, grouped};
+use crate::process::output::{Output, Verbosity};
 use crate::report::Report;
 use crate::settings::Settings;
 

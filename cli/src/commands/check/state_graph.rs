@@ -3,15 +3,14 @@
 use std::path::Path;
 
 use checker::cluster;
-use scenarios::ask::host::Progress;
-use scenarios::ask::{Host, Question};
+use scenarios::ask::{Host, Progress, Question};
+use sim_core::words::grouped;
 use sim_formats::build::ClusterSetup;
 use sim_search::interned::TooLarge;
 
 use crate::args::Check;
 use crate::commands::Call;
 use crate::exit::CallError;
-use crate::process::output::grouped;
 use crate::report::object;
 use crate::saving;
 use crate::search_host::SearchHost;

@@ -6,7 +6,7 @@ mod searched;
 use std::collections::BTreeSet;
 
 use models::config::TimeModel;
-use scenarios::diagnosis::answer::{Answer, Outcome, timed};
+use scenarios::diagnosis::answer::{Answer, Exit, Outcome, timed};
 use serde_json::{Value, json};
 use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow_and_settle, side_of, steps_apart, under_preset,
@@ -14,6 +14,7 @@ use sim_cluster::compare::{
 use sim_cluster::losses::{Loss, LostRecord, State, names};
 use sim_cluster::play::{Options, Until, play};
 use sim_core::Span;
+use sim_core::words::counted;
 use sim_formats::preset::{for_control, of_release};
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::validate::needed_plane;
@@ -24,9 +25,10 @@ use sim_text::input::numbers::seconds;
 
 use super::Call;
 use crate::args::{Compare, ControlPlane};
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
+use crate::named_runs::embedded;
 use crate::process::crash;
-use crate::process::output::{Output, counted, labelled_rows};
+use crate::process::output::{Output, labelled_rows};
 use crate::report::{Report, each, sparse};
 use crate::{input, loaded, named_runs, overrides, steps, traces};
 
@@ -105,10 +107,8 @@ pub fn run(call: &mut Call<'_>, args: &Compare, search: searched::SearchSide) ->
         return Err(refusal.help("only a steps file is played under each release without them"));
     }
     // The scenario of a bug has no script, so only its trace can be compared.
-    let is_bug = traces::embedded(&args.input).is_some()
-        && args.control.is_empty()
-        && args.seed.is_none()
-        && args.faults.is_empty();
+    let is_bug =
+        embedded(&args.input).is_some() && args.control.is_empty() && args.seed.is_none() && args.faults.is_empty();
     let is_bug = is_bug && input::built_in(&args.input).is_none_or(|builtin| builtin.scenario().script.is_empty());
     let experiment = if is_bug || loaded::is_trace(&args.input) {
         Experiment::Trace(Box::new(trace(call, args)?))

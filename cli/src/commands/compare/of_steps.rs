@@ -1,7 +1,8 @@
 //! `sim compare` with a file of steps: plays them under each release, or under the named sets of rules, and prints one table.
 
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal, timed};
+use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal, timed};
 use serde_json::{Value, json};
+use sim_core::words::counted;
 use sim_formats::preset::releases_of;
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::{Played, Steps, Verdict};
@@ -9,9 +10,9 @@ use sim_steps::{Played, Steps, Verdict};
 use crate::answers::steps::{Outcome, outcome_json};
 use crate::args::Compare;
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
-use crate::process::output::{Output, counted};
+use crate::process::output::Output;
 use crate::report::{Report, each};
 use crate::{steps, traces};
 

@@ -5,12 +5,14 @@ mod report;
 use std::time::Duration;
 
 use real::cluster::{Cluster, Runtime};
-use real::confirm::{Confirmation, LiveCluster, Plan, Timeouts, drive};
+use real::confirm::plan::Plan;
+use real::confirm::{Confirmation, LiveCluster, Timeouts, drive};
+use scenarios::diagnosis::answer::Exit;
 
 use self::report::{ConfirmReport, Run};
 use super::Call;
 use crate::args::Confirm;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::plans;
 use crate::process::interrupt;
 use crate::real_cluster::{runtime, save_transcript, wait_limit};

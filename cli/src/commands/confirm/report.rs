@@ -1,9 +1,9 @@
 //! Prints the runs of `sim confirm` as text or JSON, and finds the exit code.
 
 use real::confirm::{Confirmation, Obstacle};
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
 
-use crate::exit::Exit;
 use crate::process::output::Output;
 use crate::report::Report;
 

@@ -6,19 +6,21 @@ use real::plane::graph::Graph;
 use real::plane::groups::{self, Histories, Step};
 use real::plane::small_groups::SmallGroups;
 use real::plane::{Difference, Part, Processes, RunComparison, assignors, brokers, controller, worlds};
+use scenarios::ask::STEPS_MAX;
 use sim_core::trace::Decision;
+use sim_core::words::grouped;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{Run, TraceFile};
 
 use super::control_plane_report::{Differences, FirstDifference, SearchExtent};
-use super::limits::{STEPS_MAX, apply_flags, sampler};
+use super::limits::{apply_flags, sampler};
 use super::rules;
 use crate::args::{ComparedPart, Explore};
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
-use crate::process::output::{Verbosity, grouped};
+use crate::process::output::Verbosity;
 use crate::process::progress::Progress;
 use crate::{input, traces};
 

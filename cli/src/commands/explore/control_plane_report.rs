@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 
 use real::plane::{Difference, Field, Part};
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_classes::follow::Followed;
+use sim_core::words::{counted, grouped};
 
 use crate::args::ComparedPart;
-use crate::exit::Exit;
 use crate::process::interrupt;
-use crate::process::output::{Output, counted, grouped};
+use crate::process::output::Output;
 use crate::report::Report;
 use crate::settings::name_of;
 

@@ -1,14 +1,12 @@
 //! Turns the flags and the settings of a call into a question.
 
 use checker::explore::{SAMPLERS, SamplerKind};
-use scenarios::ask::Question;
-pub(super) use scenarios::ask::explore::STEPS_MAX;
-use scenarios::ask::question::Strategy;
+use scenarios::ask::{Question, Strategy};
 use sim_formats::scenario::schema::Scenario;
 
 use crate::args::Explore;
 use crate::commands::Call;
-use crate::exit::CallError;
+use crate::exit::{CallError, known};
 use crate::settings::{Settings, Source, samplers};
 use crate::{expected, input, trials};
 
@@ -92,7 +90,7 @@ pub(super) fn apply_flags(call: &mut Call<'_>, args: &Explore) -> Result<(), Cal
     call.settings.flag("runs", args.runs);
     call.settings.flag("out", args.out.clone());
     if let Some(sampler) = &args.sampler {
-        input::known("sampler", "samplers", sampler, &samplers())?;
+        known("sampler", "samplers", sampler, &samplers())?;
         call.settings.flag("sampler", Some(sampler.clone()));
     }
     call.check_folder()

@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 
 use models::config::TimeModel;
 use scenarios::ask;
-use scenarios::diagnosis::answer::Answer;
+use scenarios::diagnosis::answer::{Answer, Exit};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::workload::KEYS;
@@ -24,7 +24,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
 use crate::args::Explore;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::input::{self, TOUR};
 use crate::parts::Parts;
 use crate::process::{crash, interrupt};

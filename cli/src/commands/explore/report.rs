@@ -5,13 +5,13 @@ use std::time::Duration;
 use checker::properties::applies::summary;
 use checker::witness;
 use models::terms::faults::Fault;
-use scenarios::ask::explore::{Coverage, FirstViolation, SmallWorldSearch, ViolatingRun};
-use scenarios::ask::question::Strategy;
+use scenarios::ask::{Coverage, FirstViolation, SmallWorldSearch, Strategy, ViolatingRun};
 use scenarios::bugs::embedded_bug;
 use scenarios::diagnosis::answer::text::{Comparison, Line};
-use scenarios::diagnosis::answer::{Outcome, Verdict};
+use scenarios::diagnosis::answer::{Exit, Outcome, Verdict};
 use serde_json::{Value, json};
 use sim_cluster::losses::Loss;
+use sim_core::words::{counted, grouped};
 use sim_formats::build::uncounted_losses;
 use sim_text::input::quote::quoted;
 
@@ -22,8 +22,7 @@ use crate::answers::outcomes::{self, Again};
 use crate::answers::pairs::joined_or;
 use crate::answers::search_report::{assumption_json, gap_json};
 use crate::args::Explore;
-use crate::exit::Exit;
-use crate::process::output::{Output, Verbosity, counted, grouped};
+use crate::process::output::{Output, Verbosity};
 use crate::report::{Report, each, sparse};
 use crate::settings::{Settings, Timing};
 

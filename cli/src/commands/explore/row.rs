@@ -1,8 +1,7 @@
 //! Saves the runs that a search has found for one set of rules.
 
 use checker::shrink::Minimal;
-use scenarios::ask::Findings;
-use scenarios::ask::explore::{Explored, ViolatingRun};
+use scenarios::ask::{Explored, Findings, ViolatingRun};
 use scenarios::diagnosis::answer::{Answer, Exit, Outcome};
 use scenarios::diagnosis::case::Case;
 use sim_cluster::play::Played;

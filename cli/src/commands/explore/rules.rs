@@ -13,7 +13,7 @@ use super::limits::{is_tour, question, refuse_explorer};
 use crate::args::Explore;
 use crate::exit::CallError;
 use crate::idle_settings::warn_in_search;
-pub use crate::input::TOUR;
+use crate::input::TOUR;
 use crate::subject::{crash_for_each_wipe, expect_on_tour, refuse_ignored_fields};
 use crate::{input, overrides, steps};
 

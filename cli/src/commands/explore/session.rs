@@ -1,12 +1,12 @@
 //! `sim explore SESSION`: keeps the requests of real clients, and moves one fault in each run.
 
-use scenarios::diagnosis::answer::Verdict;
+use scenarios::diagnosis::answer::{Exit, Verdict};
+use sim_core::words::counted;
 
 use crate::args::Explore;
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
-use crate::process::output::counted;
 use crate::traces;
 
 /// The default number of runs. Each one repeats the whole session.

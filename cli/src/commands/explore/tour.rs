@@ -2,7 +2,7 @@
 
 use models::config::TimeModel;
 use models::rules::NEWEST;
-use scenarios::ask::question::Strategy;
+use scenarios::ask::Strategy;
 use scenarios::builtin;
 use scenarios::diagnosis::answer::Claim;
 use sim_formats::scenario::schema::{Faults, Scenario};

@@ -7,20 +7,22 @@ mod progress;
 use std::io::IsTerminal;
 use std::path::Path;
 
-use ::page::lesson;
+use scenarios::diagnosis::answer::Exit;
 use scenarios::lab::{ALL, Lab as Lesson, LabFiles, LabReport, Plays, begin, check, find};
 use serde_json::{Value, json};
+use sim_core::words::counted;
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
 
 use super::Call;
 use crate::args::{Lab, LabVerb, Lang};
-use crate::exit::{CallError, CommandResult, Exit, expected_if};
+use crate::exit::{CallError, CommandResult, expected_if};
 use crate::input;
 use crate::labs::{find_lab, lab_error, language, level, localized};
-use crate::process::output::{Output, counted};
+use crate::process::output::Output;
 use crate::process::{crash, interrupt};
 use crate::report::{Report, each};
+use ::page::lesson;
 use play::Answers;
 
 /// Maximum size of a file with answers in bytes.

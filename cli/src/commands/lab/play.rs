@@ -2,13 +2,14 @@
 
 use std::io::{self, BufRead};
 
+use scenarios::diagnosis::answer::Exit;
 use scenarios::lab::{Grade, Lab, LabError, Plays, Question, grade, items_as_shown};
 
 use super::page::{head, prose, put_results, put_task};
 use super::progress;
 use crate::args::Lang;
 use crate::commands::Call;
-use crate::exit::{Exit, expected_if};
+use crate::exit::expected_if;
 use crate::labs::{language, localized};
 use crate::process::output::Tone;
 

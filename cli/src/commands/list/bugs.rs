@@ -10,8 +10,8 @@ use sim_text::input::wrap;
 use super::item::{Form, Item, SERVERS_KEY};
 use crate::args::{Lang, ListKind};
 use crate::exit::CallError;
+use crate::named_runs;
 use crate::process::output::Output;
-use crate::{input, named_runs};
 
 const TITLE_WIDTH: usize = 96;
 const HEADINGS: [&str; 3] = [
@@ -55,7 +55,7 @@ pub(super) fn matching(list: ListKind, word: &str, lang: Lang) -> Result<(Vec<It
     }
     if records.is_empty() {
         let names = Vec::from_iter(Record::all().iter().flat_map(Record::names));
-        input::known("bug", "bugs", word, &names)?;
+        crate::exit::known("bug", "bugs", word, &names)?;
     }
     Ok((records.into_iter().map(row).collect(), Form::Bugs))
 }

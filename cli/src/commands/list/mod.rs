@@ -6,10 +6,12 @@ mod lessons;
 
 use checker::explore::SAMPLERS;
 use checker::{properties, witness};
-use models::consensus::{raft, zab};
+use models::consensus::raft::rules::Rules;
+use models::consensus::zab;
 use models::levels::gates::follows;
 use models::rules::{Features, PRESETS, Preset, coordination};
 use scenarios::builtin::{self, Builtin};
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
 use sim_core::words::joined;
 use sim_formats::scenario::event_list::EVENTS;
@@ -21,10 +23,10 @@ use super::Call;
 use crate::answers::search_report::print_wrapped;
 use crate::args::help::USUAL_SETTINGS;
 use crate::args::{Lang, List, ListKind};
-use crate::exit::{CommandResult, Exit};
+use crate::exit::{CommandResult, known};
 use crate::process::output::{Format, Output, Verbosity};
 use crate::report::Report;
-use crate::{input, overrides, settings, specs};
+use crate::{overrides, settings, specs};
 use item::{Form, Item};
 
 /// The columns that a list shows only with `-v`. The details of an item and the JSON always have them.
@@ -60,7 +62,7 @@ pub fn run(call: &mut Call<'_>, args: &List) -> CommandResult {
         return print(call, word, found, Form::Paragraphs);
     }
     let names: Vec<&str> = items.iter().map(|item| current_name(&item.name)).collect();
-    input::known(&singular(word), word, current_name(name), &names)?;
+    known(&singular(word), word, current_name(name), &names)?;
     let item = items
         .into_iter()
         .find(|item| current_name(&item.name) == current_name(name));
@@ -190,12 +192,12 @@ fn property_items(lang: Lang) -> Vec<Item> {
 fn switches(call: &Call<'_>) -> Vec<Item> {
     let preset = call.settings.preset().and_then(models::rules::preset);
     let of_nodes = preset.map(|preset| preset.features.words());
-    let of_quorum = preset.map(|preset| raft::Rules::of_preset(preset.name).words());
+    let of_quorum = preset.map(|preset| Rules::of_preset(preset.name).words());
     let of_servers = preset.map(|_| zab::Rules::ALL_ON.words());
     let of_coordinators = preset.map(|preset| coordination::Rules::of_preset(preset.name).words());
     let tables = [
         rows(Features::TABLE, Features::values(), of_nodes),
-        rows(raft::Rules::TABLE, raft::Rules::values(), of_quorum),
+        rows(Rules::TABLE, Rules::values(), of_quorum),
         rows(zab::Rules::TABLE, zab::Rules::values(), of_servers),
         rows(
             coordination::Rules::TABLE,

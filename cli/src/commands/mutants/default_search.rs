@@ -2,9 +2,10 @@
 
 use scenarios::bugs::trial::TrialResult;
 use serde_json::{Value, json};
+use sim_core::words::grouped;
 
 use super::Row;
-use crate::process::output::{Output, Tone, grouped};
+use crate::process::output::{Output, Tone};
 
 /// Prints how many bugs both searches found, and the bugs that only one of them found.
 pub fn print(out: &mut Output, rows: &[Row<'_>]) {

@@ -12,14 +12,13 @@ use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
 use scenarios::bugs::trial::{Reduction, TrialError, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue};
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal};
+use sim_core::words::grouped;
 
 use super::Call;
 use crate::args::{Mutants, Reduce};
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::input;
+use crate::exit::{CallError, CommandResult, known};
 use crate::parts::{Parts, save_part, share};
-use crate::process::output::grouped;
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
 use crate::trials::{self, catalogue, select_bugs};
@@ -31,7 +30,7 @@ use samplers::KnownSampler;
 pub fn run(call: &mut Call<'_>, args: &Mutants) -> CommandResult {
     call.settings.flag("jobs", args.jobs);
     if let Some(sampler) = &args.sampler {
-        input::known("sampler", "samplers", sampler, sim_formats::build::names().samplers)?;
+        known("sampler", "samplers", sampler, sim_formats::build::names().samplers)?;
     }
     let catalogue = catalogue(args.folder.as_deref())?;
     let bugs = share(select_bugs(&catalogue, &args.names, args.layer.as_deref())?, args.shard);
@@ -182,7 +181,7 @@ fn select_samplers(words: &[String]) -> Result<Vec<KnownSampler>, CallError> {
         return Ok(SAMPLERS.to_vec());
     }
     for word in words {
-        input::known("sampler", "samplers", word, sim_formats::build::names().samplers)?;
+        known("sampler", "samplers", word, sim_formats::build::names().samplers)?;
     }
     let named = |sampler: &&KnownSampler| words.iter().any(|word| word == sampler.0);
     Ok(SAMPLERS.iter().filter(named).copied().collect())

@@ -3,17 +3,18 @@
 
 use checker::properties::applies::summary;
 use models::terms::faults::Fault;
-use scenarios::bugs::FOLDER;
 use scenarios::bugs::card::Kind;
 use scenarios::bugs::guard_trials::GuardTrial;
 use scenarios::bugs::quorum_trials::QuorumTrial;
+use scenarios::bugs::record::FOLDER;
 use scenarios::bugs::trial::{ControlResult, SamplingResult, SearchResult, TrialLimits};
 use serde_json::{Value, json};
+use sim_core::words::grouped;
 use sim_text::input::quote::quoted;
 
 use super::{Row, default_search, rule_tables};
 use crate::answers::pairs;
-use crate::process::output::{Output, grouped};
+use crate::process::output::Output;
 use crate::report::{Report, each, sparse};
 use crate::settings::Timing;
 

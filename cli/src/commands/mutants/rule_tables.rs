@@ -3,9 +3,10 @@
 use scenarios::bugs::guard_trials::GuardTrial;
 use scenarios::bugs::quorum_trials::QuorumTrial;
 use serde_json::{Value, json};
+use sim_core::words::grouped;
 use sim_specs::quorum::rule_tests::Answer;
 
-use crate::process::output::{Output, Tone, grouped};
+use crate::process::output::{Output, Tone};
 
 /// Prints the table of the rules of the metadata quorum.
 pub fn print_quorum(out: &mut Output, trials: &[QuorumTrial]) {

@@ -3,11 +3,13 @@
 use checker::explore::SamplerKind;
 use scenarios::bugs::Bug;
 use scenarios::bugs::trial::{SamplingResult, TrialError, TrialLimits, explored};
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
+use sim_core::words::grouped;
 
 use super::{Call, report};
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::process::output::{Output, grouped};
+use crate::exit::{CallError, CommandResult};
+use crate::process::output::Output;
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
 use crate::report::{Report, each};

@@ -3,9 +3,12 @@
 use std::path::Path;
 
 use scenarios::bugs::draft::{Draft, DraftInput, draft};
+use scenarios::bugs::record::FOLDER;
 use scenarios::bugs::story::stored_trace;
-use scenarios::bugs::{BUDGETS, BUDGETS_FILE, FOLDER};
+use scenarios::bugs::{BUDGETS, BUDGETS_FILE};
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
+use sim_core::words::counted;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
@@ -13,8 +16,8 @@ use sim_text::input::quote::quoted;
 use super::files::check_name;
 use crate::args::New;
 use crate::call::Call;
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::process::output::{Output, counted};
+use crate::exit::{CallError, CommandResult};
+use crate::process::output::Output;
 use crate::report::Report;
 use crate::saving::{make_folder, write_new};
 use crate::{input, loaded, steps, traces, trials};

@@ -1,7 +1,9 @@
 //! `sim new scenario`: writes a scenario that is made from the files of a real cluster.
 
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
 use sim_advisor::import::ImportResult;
+use sim_core::words::counted;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::quote::quoted;
@@ -11,8 +13,8 @@ use super::files::check_name;
 use crate::args::New;
 use crate::cluster_files::{add, check};
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::process::output::{Output, counted};
+use crate::exit::{CallError, CommandResult};
+use crate::process::output::Output;
 use crate::report::{Report, sparse};
 use crate::saving::{has_folder, write_new};
 use crate::{input, overrides};

@@ -10,11 +10,12 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use page::Simulator;
 use page::document::Page;
+use scenarios::diagnosis::answer::Exit;
+use sim_core::words::grouped;
 
 use super::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::pages::{can_write, first_lesson, first_session, has_own_cluster, language};
-use crate::process::output::grouped;
 use crate::{labs, saving, shell};
 
 /// Writes the page.

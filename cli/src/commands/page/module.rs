@@ -4,7 +4,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use sim_text::input::diagnostic::Kind;
+use sim_text::input::diagnostic::{Kind, reason};
 
 use crate::exit::CallError;
 use crate::input;
@@ -93,7 +93,7 @@ fn compile(out: &mut Output) -> Result<PathBuf, CallError> {
     match cargo.stdin(Stdio::null()).stdout(Stdio::null()).status() {
         Ok(status) if status.success() => Ok(module),
         Ok(_) => Err(CallError::io("cargo has not compiled the simulator to WebAssembly").help(other_ways)),
-        Err(why) => Err(CallError::io(format!("cannot run cargo: {}", input::reason(&why))).help(other_ways)),
+        Err(why) => Err(CallError::io(format!("cannot run cargo: {}", reason(&why))).help(other_ways)),
     }
 }
 

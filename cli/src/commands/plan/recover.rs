@@ -5,15 +5,16 @@ use std::path::Path;
 
 use autopsy::world::{Moment, table};
 use autopsy::{Answer, History, Options, Verdict};
-use models::decisions::partition_change::Choice;
+use models::terms::Choice;
+use models::terms::ids::BrokerId;
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
 use sim_advisor::plan::recover::{Case, Recovery, recover, recover_by};
 use sim_advisor::rules::{copy_rules, untried};
-use sim_text::input::spelling::listed;
+use sim_core::words::{counted, grouped, truncated_list};
+use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::view::TopicView;
-use sim_tools::tools::{BrokerId, KafkaRelease};
 
 use super::cluster::read;
 use crate::args::Recover;
@@ -21,7 +22,7 @@ use crate::commands::Call;
 use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, expected_if};
 use crate::file_kind::File;
-use crate::process::output::{Output, counted, grouped};
+use crate::process::output::Output;
 use crate::report::{Report, each};
 use crate::{input, live, pasted};
 
@@ -215,7 +216,7 @@ fn warnings(plan: &Recovery) -> Vec<String> {
     let others = plan.cases.iter().filter(|case| !case.is_confirmed);
     let others: Vec<&String> = others.flat_map(|case| &case.partitions).collect();
     if !others.is_empty() {
-        let partitions = listed(&others, NAMES_MAX);
+        let partitions = truncated_list(&others, NAMES_MAX);
         warnings.push(format!(
             "the simulated cluster elects other leaders than the rules say: {partitions}"
         ));
@@ -228,7 +229,7 @@ fn print_refusing(out: &mut Output, plan: &Recovery) {
         writeln!(
             out,
             "Writes with acks=all fail until more replicas are in sync: {}.",
-            listed(&plan.below_min_isr, NAMES_MAX)
+            truncated_list(&plan.below_min_isr, NAMES_MAX)
         );
     }
 }
@@ -248,7 +249,7 @@ fn print_cases(out: &mut Output, plan: &Recovery) {
     }
     let more = groups.len().saturating_sub(ROWS_MAX);
     for (reason, partitions) in groups.into_iter().take(ROWS_MAX) {
-        rows.push(vec![format!("  {}", listed(partitions, NAMES_MAX)), reason]);
+        rows.push(vec![format!("  {}", truncated_list(partitions, NAMES_MAX)), reason]);
     }
     out.list(&rows);
     if more > 0 {
@@ -260,7 +261,7 @@ fn print_cases(out: &mut Output, plan: &Recovery) {
 /// Returns the reason why a partition has no leader.
 fn reason(case: &Case) -> String {
     let state = &case.state;
-    let of = |ids: &[u32]| listed(ids, usize::MAX);
+    let of = |ids: &[u32]| truncated_list(ids, usize::MAX);
     match (&state.isr[..], &state.elr[..], &state.last_known_elr[..]) {
         ([], [], []) => "no replica is known to have all records".to_owned(),
         ([], [], last) => format!("no replica is eligible, and the last leader is down: {}", of(last)),

@@ -8,7 +8,7 @@ use sim_advisor::plan::Layout;
 use sim_advisor::plan::restart::{
     Change, Plan, Proof, Reason, Request, fewest_in_sync, plan, prove, triggered_defects,
 };
-use sim_text::input::spelling::listed;
+use sim_core::words::{counted, grouped, truncated_list};
 
 use super::cluster::{PlanInput, of_snapshot, read};
 use crate::args::Restart;
@@ -16,7 +16,7 @@ use crate::commands::Call;
 use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult, expected_if};
 use crate::live;
-use crate::process::output::{Output, counted, grouped};
+use crate::process::output::Output;
 use crate::report::{Report, each};
 
 /// Number of partitions that a line lists.
@@ -85,7 +85,10 @@ fn check_broker_id(layout: &Layout, flag: &str, ids: &[u32]) -> Result<(), CallE
         None => Ok(()),
         Some(unknown) => {
             let refusal = CallError::usage(format!("{flag}: no partition has a replica on broker {unknown}"));
-            Err(refusal.help(format!("the brokers are {}", listed(&layout.brokers, usize::MAX))))
+            Err(refusal.help(format!(
+                "the brokers are {}",
+                truncated_list(&layout.brokers, usize::MAX)
+            )))
         }
     }
 }
@@ -99,14 +102,14 @@ fn assumptions(args: &Restart, given: &PlanInput, layout: &Layout) -> Vec<String
         assumed.push(format!(
             "all replicas but one are needed for {}: the table has no line with its settings; `--min-isr` sets \
              min.insync.replicas",
-            listed(&given.without_min_isr, NAMES_MAX)
+            truncated_list(&given.without_min_isr, NAMES_MAX)
         ));
     }
     if given.is_table && layout.voters.is_empty() {
         assumed.push("the controllers are no brokers; `--controllers` names those that are".to_owned());
     }
     if !layout.down.is_empty() {
-        let down = listed(&layout.down, usize::MAX);
+        let down = truncated_list(&layout.down, usize::MAX);
         assumed.push(format!(
             "down, because they would lead or be in an ISR otherwise: {down}"
         ));
@@ -192,14 +195,14 @@ fn print_conditions(out: &mut Output, layout: &Layout, plan: &Plan) {
         writeln!(
             out,
             "Before any restart, let the reassignment of {} complete. The rounds are for the new replicas.",
-            listed(&moving, NAMES_MAX)
+            truncated_list(&moving, NAMES_MAX)
         );
     }
     if !plan.lagging.is_empty() {
         writeln!(
             out,
             "Before round 1, wait until the replicas on {} are in sync.",
-            listed(&plan.lagging, usize::MAX)
+            truncated_list(&plan.lagging, usize::MAX)
         );
     }
 }
@@ -215,7 +218,7 @@ fn reason(layout: &Layout, reason: &Reason) -> String {
             } else {
                 needed.to_string()
             };
-            let brokers = listed(stopped, usize::MAX);
+            let brokers = truncated_list(stopped, usize::MAX);
             format!("{} needs {count} of brokers {brokers}", layout.partitions[*index].name)
         }
         Reason::Quorum => "the controllers need a majority".to_owned(),
@@ -237,7 +240,7 @@ fn proof(proof: &Proof, partitions: usize) -> String {
         0 => "no partition below its minimum".to_owned(),
         _ => format!(
             "below min.insync.replicas: {}",
-            listed(Vec::from_iter(&proof.below), NAMES_MAX)
+            truncated_list(Vec::from_iter(&proof.below), NAMES_MAX)
         ),
     };
     let scope = if proof.is_sample && proof.partitions < partitions {
@@ -260,7 +263,7 @@ fn print_obstacles(out: &mut Output, planned: &RestartReport) {
         writeln!(
             out,
             "No order keeps a majority of the controllers. First start {}.",
-            listed(&plan.missing_voters, usize::MAX)
+            truncated_list(&plan.missing_voters, usize::MAX)
         );
         out.line("");
     }
@@ -290,7 +293,11 @@ fn print_obstacles(out: &mut Output, planned: &RestartReport) {
     out.line("");
     let mut rows = vec![["  partitions", "because", "change first"].map(str::to_owned).to_vec()];
     for ((because, change), names) in groups {
-        rows.push(vec![format!("  {}", listed(&names, NAMES_MAX)), because, change]);
+        rows.push(vec![
+            format!("  {}", truncated_list(&names, NAMES_MAX)),
+            because,
+            change,
+        ]);
     }
     out.list(&rows);
     out.line("\nIn this order, only these partitions refuse writes, each while one of its replicas restarts:");
@@ -300,7 +307,7 @@ fn print_obstacles(out: &mut Output, planned: &RestartReport) {
 fn change(change: &Change) -> String {
     match change {
         Change::BringBack(ids) if ids.is_empty() => "no replica may lead: see `sim plan recover`".to_owned(),
-        Change::BringBack(ids) => format!("bring back {}", listed(ids, usize::MAX)),
+        Change::BringBack(ids) => format!("bring back {}", truncated_list(ids, usize::MAX)),
         Change::AddReplicas { count, min_isr, on } => {
             let where_to = if on.len() < *count {
                 ", which needs more brokers"
@@ -344,8 +351,9 @@ impl Report for RestartReport {
         out.line("");
         let mut rows = vec![["  round", "brokers", "waits because"].map(str::to_owned).to_vec()];
         for (number, round) in (1..).zip(&plan.rounds) {
-            let start = (!round.start.is_empty()).then(|| format!("start {}", listed(&round.start, usize::MAX)));
-            let restart = (!round.restart.is_empty()).then(|| listed(&round.restart, usize::MAX));
+            let start =
+                (!round.start.is_empty()).then(|| format!("start {}", truncated_list(&round.start, usize::MAX)));
+            let restart = (!round.restart.is_empty()).then(|| truncated_list(&round.restart, usize::MAX));
             let brokers: Vec<String> = start.into_iter().chain(restart).collect();
             rows.push(vec![
                 format!("  {number}"),
@@ -359,7 +367,7 @@ impl Report for RestartReport {
         } else {
             format!(
                 "no ISR lacks another broker than {}",
-                listed(&plan.left_out, usize::MAX)
+                truncated_list(&plan.left_out, usize::MAX)
             )
         };
         writeln!(out, "\nAfter each round, wait until {until}:");

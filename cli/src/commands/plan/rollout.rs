@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use scenarios::diagnosis::answer::Exit;
 use serde_json::Value;
 use sim_advisor::import::{Files, Form, beside_notes};
 use sim_advisor::plan::rollout::{self, Evidence, Procedure, parse_release};
@@ -11,7 +12,7 @@ use sim_tools::tools::pasted::has_topics;
 use crate::args::{ClusterFiles, Upgrade};
 use crate::cluster_files::{add_with_neighbours, text};
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::file_kind::File;
 use crate::process::output::Output;
 use crate::report::Report;

@@ -5,13 +5,16 @@ mod recordings;
 use std::path::Path;
 
 use real::record::Recorder;
+use scenarios::diagnosis::answer::Exit;
 use sim_formats::scenario::schema::Control;
-use sim_shell::{Shell, commands};
+use sim_shell::Shell;
+use sim_shell::notes::commands;
 use sim_text::input::diagnostic::Kind;
 
 use super::Call;
 use crate::args::Record;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::confinement::named_file;
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::real_cluster::{runtime, save_transcript, wait_limit};
 use crate::{input, shell};
@@ -57,7 +60,7 @@ fn notes(call: &mut Call<'_>, args: &Record, kafka: &str, file: &str) -> Command
         .hint(format_args!("starting {} brokers", scenario.brokers.len()));
     let mut recorder = Recorder::start(&runtime, &scenario, shell::pause(args.no_wait), wait_limit(args.wait))?;
     crate::confinement::begin_notes(shell::folder_of(file));
-    let mut shell = Shell::new(&scenario, shell::named_file);
+    let mut shell = Shell::new(&scenario, named_file);
     let mut exit = Exit::Expected;
     for command in entered.iter().filter(|command| !command.is_remark()) {
         writeln!(call.out, "$ {}", command.lines.join("\n"));

@@ -7,11 +7,13 @@ use real::WaitLimit;
 use real::record::changes::{Comparison, compare};
 use real::record::repeat::{self, experiment};
 use scenarios::builtin;
+use scenarios::diagnosis::answer::Exit;
 use serde_json::{Value, json};
 use sim_formats::recording::Recording;
+use sim_text::input::diagnostic::reason;
 
 use crate::call::Call;
-use crate::exit::{CallError, CommandResult, Exit, reason};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::process::output::Output;
 use crate::real_cluster::{runtime, save_transcript};

@@ -6,18 +6,18 @@ use models::Kafka;
 use models::config::TimeModel;
 use models::state::slots::Value;
 use scenarios::builtin;
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal};
 use sim_core::Scratch;
 use sim_core::trace::Decision;
+use sim_core::words::counted;
 use sim_explain::narrate::ReplayedTrace;
 use sim_text::input::quote::quoted;
 
 use super::report::{self, StepSelection};
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::loaded::{LoadedTrace, QUIET_STEPS_MAX, harmless_step};
 use crate::process::interrupt;
-use crate::process::output::counted;
 use crate::traces;
 
 /// Continues after the last shown step until the cluster is quiescent, without further faults.

@@ -4,19 +4,19 @@ use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::shrink::Shrinker;
 use models::config::TimeModel;
 use models::state::slots::Value;
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal};
 use sim_cluster::play::{Options, Until, play};
+use sim_core::words::counted;
 use sim_formats::build::{ClusterSetup, build, names};
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_formats::trace::{Reproduction, TraceFile};
 use sim_text::input::quote::quoted;
 
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult, known};
 use crate::loaded::LoadedTrace;
 use crate::process::interrupt;
-use crate::process::output::counted;
-use crate::{input, traces};
+use crate::traces;
 
 /// Runs from each place.
 const RUNS: u64 = 2_000;
@@ -130,7 +130,7 @@ fn places(repeated: usize) -> impl Iterator<Item = usize> {
 
 impl Search {
     fn of(scenario: &Scenario, property: &str) -> Result<Self, CallError> {
-        input::known("property", "properties", property, names().properties)?;
+        known("property", "properties", property, names().properties)?;
         let scenario = Scenario {
             properties: vec![property.to_owned()],
             omit: Vec::new(),

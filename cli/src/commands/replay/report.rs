@@ -8,13 +8,14 @@ use scenarios::diagnosis::answer::text::Line;
 use scenarios::diagnosis::answer::{Outcome, Verdict, timed};
 use serde::Serialize;
 use serde_json::{Value, json};
+use sim_core::words::counted;
 use sim_explain::narrate::{Layout, Messages, ReplayedTrace, entry};
 use sim_formats::trace::{Parting, TraceStep};
 
 use crate::answers::history::History;
 use crate::answers::{harmed, outcomes};
 use crate::loaded::{LoadedTrace, StepFilter};
-use crate::process::output::{Output, Tone, counted};
+use crate::process::output::{Output, Tone};
 use crate::report::{Report, sparse};
 
 /// Selects the steps to show, and their layout.

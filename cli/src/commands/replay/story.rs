@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use models::fact::Fact;
 use models::rules::plane;
-use models::terms::RecordId;
+use models::terms::ids::RecordId;
 use scenarios::bugs::record::Record;
 use scenarios::diagnosis::answer::story::{Event, Story};
 use scenarios::diagnosis::answer::text::Line;

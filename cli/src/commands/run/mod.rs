@@ -11,9 +11,10 @@ use models::config::TimeModel;
 use scenarios::diagnosis::answer::text::Line;
 use scenarios::diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use scenarios::diagnosis::answer::timed::text::cut_short;
-use scenarios::diagnosis::answer::{Answer, Expected, Threshold, Verdict, timed};
+use scenarios::diagnosis::answer::{Answer, Exit, Expected, Threshold, Verdict, timed};
 use serde_json::{Value, json};
-use sim_cluster::play::{AfterViolation, Entry, Options, Played, Show, Table as ShellOutput, Until, play_and};
+use sim_cluster::play::{Options, Played, Show, Table as ShellOutput, Until, play_and};
+use sim_cluster::{AfterViolation, Entry};
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
@@ -26,7 +27,7 @@ use crate::answers::history::History;
 use crate::answers::outcomes;
 use crate::args::Run;
 use crate::args::parse::Table;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::file_kind::{self, File};
 use crate::process::crash;
 use crate::process::output::{Format, Output};
@@ -116,7 +117,7 @@ fn play(out: &mut Output, args: &Run, scenario: &Scenario, until: Until) -> Resu
     let played = match (args.watch, out.format) {
         (true, Format::Human) => {
             out.name_gaps("");
-            let mut print = |step: &sim_cluster::play::Watched| {
+            let mut print = |step: &sim_cluster::Watched| {
                 writeln!(out, "{:>5}  {:>8}  {}", step.step, seconds(step.time), step.what);
             };
             play_and(after_violation, scenario, &options, Some(&mut print))

@@ -2,8 +2,7 @@
 
 use std::path::Path;
 
-use sim_shell::commands;
-use sim_shell::notes::{Notes, NotesFormat};
+use sim_shell::notes::{Notes, NotesFormat, commands};
 
 use super::verify;
 use crate::args::Run;

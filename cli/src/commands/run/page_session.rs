@@ -7,12 +7,13 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use flate2::read::DeflateDecoder;
 use page::{Session, Simulator, link};
+use scenarios::diagnosis::answer::Exit;
 use serde::Deserialize;
 use serde_json::Value;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use crate::commands::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::input;
 
 /// Maximum size of a session in bytes.

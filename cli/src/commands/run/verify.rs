@@ -1,5 +1,6 @@
 //! `sim run NOTES --verify`: compares the output of the commands with the notes, on request also under other releases.
 
+use scenarios::diagnosis::answer::Exit;
 use serde_json::Value;
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::Notes;
@@ -8,12 +9,12 @@ use sim_shell::verify::{Setup, Verdict, Verification, verify};
 
 use crate::args::Run;
 use crate::commands::Call;
-use crate::exit::{CommandResult, Exit};
+use crate::confinement::named_file;
+use crate::exit::CommandResult;
 use crate::process::interrupt;
 use crate::process::jobs::in_parallel;
 use crate::process::output::{Format, Output};
 use crate::report::Report;
-use crate::shell::named_file;
 
 pub fn run(
     call: &mut Call<'_>,

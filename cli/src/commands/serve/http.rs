@@ -5,7 +5,7 @@ use std::sync::mpsc::Receiver;
 
 use super::plain;
 use crate::exit::CallError;
-pub use crate::http::{HTML, JSON, PendingRequest, Request, Response};
+use crate::http::{HTML, PendingRequest, Request, Response};
 
 /// The headers of each response. The page loads nothing, and asks only this server.
 const HEADERS: &str = "\

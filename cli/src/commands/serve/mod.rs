@@ -9,10 +9,11 @@ mod simulated;
 use std::sync::mpsc::RecvTimeoutError;
 
 use page::{Session, Simulator};
+use scenarios::diagnosis::answer::Exit;
 
 use super::Call;
 use crate::args::Serve;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::pages::{first_lesson, first_session, has_own_cluster, language};
 use crate::process::interrupt;
 use crate::shell;

@@ -6,8 +6,8 @@ use page::document::Page;
 use page::{PathLesson, Session, Simulator, Step};
 
 use super::form::Form;
-use super::http::{JSON, PendingRequest, Request, Response};
 use super::{plain, refused};
+use crate::http::{JSON, PendingRequest, Request, Response};
 
 /// The path of the requests to the simulator.
 pub const API: &str = "/api";

@@ -5,28 +5,27 @@ mod quorum;
 mod quorum_report;
 mod small_model;
 
+use scenarios::diagnosis::answer::Exit;
 use scenarios::small_models;
+use serde_json::{Value, json};
 use sim_specs::replication::Variant;
 use sim_specs::{BoundsError, SpecReport, Specification, Symmetry, isr_negotiation, replication, run_spec_on};
-
-use flags::refuse_foreign;
-use serde_json::{Value, json};
 
 use super::Call;
 use crate::answers::search_report::progress_line;
 use crate::args::{OnOff, Spec};
-use crate::exit::{CallError, CommandResult, Exit};
-use crate::input;
+use crate::exit::{CallError, CommandResult, known};
 use crate::process::interrupt;
 use crate::process::output::Output;
 use crate::process::progress::Progress;
 use crate::report::Report;
 use crate::specs::{NEGOTIATION, QUORUMS, all};
+use flags::refuse_foreign;
 
 /// Counts the states of a specification.
 pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     let names: Vec<&str> = all().into_iter().map(|(name, _)| name).collect();
-    input::known("specification", "specs", &args.variant, &names)?;
+    known("specification", "specs", &args.variant, &names)?;
     call.settings.flag("jobs", args.jobs);
     if QUORUMS.iter().any(|(name, _)| *name == args.variant) {
         return quorum::run(call, args);

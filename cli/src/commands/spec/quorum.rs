@@ -2,6 +2,7 @@
 
 use models::consensus::net::{Faults, Kind, Layer};
 use models::consensus::raft::Flushing;
+use models::consensus::raft::rules::Rules;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
 use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
@@ -118,8 +119,8 @@ fn subject(args: &Spec) -> Result<(QuorumModel, Bounds), CallError> {
         return Ok((QuorumModel::Zab(config), bounds));
     }
     refuse_foreign("raft", &[("--client", args.client.then_some(()))])?;
-    let mut rules = raft::Rules::NEWEST;
-    let off = apply_switches(args, |name, value| rules.set(name, value), &raft::Rules::values())?;
+    let mut rules = Rules::NEWEST;
+    let off = apply_switches(args, |name, value| rules.set(name, value), &Rules::values())?;
     // Only controllers read how much metadata a process considers committed.
     let controllers = if args.controllers || needs_controllers(&rules) {
         Layer::Attached
@@ -197,7 +198,7 @@ fn unknown(variant: &str, what: &str, name: &str, names: &[&str], several: &str)
 }
 
 /// Returns true if a rule is off that applies only to controllers.
-fn needs_controllers(rules: &raft::Rules) -> bool {
+fn needs_controllers(rules: &Rules) -> bool {
     rules.controller_resign_coupled == Switch::Off || rules.snapshot_on_promotion == Switch::Off
 }
 

@@ -7,6 +7,7 @@ use models::consensus::raft::Flushing;
 use scenarios::diagnosis::answer::{SearchEnd, Verdict};
 use serde_json::{Value, json};
 use sim_core::Budget;
+use sim_core::words::{counted, grouped};
 use sim_search::engine::{SearchReport, SearchVerdict, Stopped};
 use sim_specs::quorum::{Granularity, Reduced, Searched, Step, Voters};
 use sim_text::renamed::current_name;
@@ -15,7 +16,7 @@ use crate::answers::pairs;
 use crate::answers::search_report::{
     print_explored, print_properties, print_wrapped, properties_json, verdict_word, witnesses_json,
 };
-use crate::process::output::{Output, Tone, counted, grouped};
+use crate::process::output::{Output, Tone};
 use crate::report::{Report, each, sparse};
 
 /// The bounds of a search, for its report.

@@ -2,6 +2,7 @@
 
 use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
+use sim_core::words::grouped;
 use sim_specs::Guard;
 use sim_text::renamed::{current_name, released_name};
 
@@ -10,7 +11,6 @@ use crate::args::Spec;
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
-use crate::process::output::grouped;
 use crate::process::progress::Progress;
 
 /// Searches all states, and prints the report below the bounds.

@@ -6,13 +6,14 @@ mod servers;
 
 use std::path::{Path, PathBuf};
 
+use scenarios::diagnosis::answer::Exit;
 use sim_formats::scenario::config_value::ConfigValue;
 use wire::trial::{Trial, create_topic, listeners};
 use wire::{Cluster, Options};
 
 use super::Call;
 use crate::args::Test;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::report::Report;
 use crate::{saving, shell};

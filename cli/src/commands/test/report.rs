@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::path::PathBuf;
 
-use scenarios::diagnosis::answer::Verdict;
+use scenarios::diagnosis::answer::{Exit, Verdict};
 use serde_json::{Value, json};
 use sim_core::words::{counted, prose_list};
 use sim_text::input::quote::quoted;
@@ -11,7 +11,6 @@ use wire::judge::verdict::{Finding, Kind};
 use wire::trial::{Fault, Outcome, Played};
 
 use crate::answers::clients::{verdict_text, word};
-use crate::exit::Exit;
 use crate::process::output::Output;
 use crate::report::{Report, each};
 

@@ -9,10 +9,10 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::{Action, Model, Offer, SmallVec};
 
+use crate::terms::members::{Epoch, Lane, NodeId, NodeSet, Waiting};
+
 pub use budget::{Fault, Faults, Kind};
 pub use offers::{of_links, of_process, of_queue, on_queue};
-
-pub use crate::terms::members::{Epoch, Lane, NodeId, NodeSet, Waiting};
 
 /// Names of the slots, in canonical order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -2,10 +2,10 @@
 
 use sim_core::Budget;
 
-use super::Rules;
+use super::rules::Rules;
 use crate::consensus::net::{Faults, Kind, Layer, LinkHealing};
 use crate::message::raft::VoterKey;
-use crate::terms::Directory;
+use crate::terms::ids::Directory;
 use crate::terms::members::{NodeId, NodeSet};
 
 /// Fixed parameters of a quorum.

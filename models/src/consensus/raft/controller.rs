@@ -1,11 +1,10 @@
 //! The controller that applies the metadata log. It applies its own writes at once, and those of other controllers when they are
 //! committed. Kafka: `QuorumController`, `QuorumMetaListener`.
 
-use super::{Context, ControllerSide, Fact, Side, WriteSide};
+use super::ledger::Fact;
+use super::{Context, Controller, ControllerSide, Side, WriteSide};
 use crate::message::raft::{Content, Notice};
 use crate::rules::Switch;
-
-pub use super::Controller;
 
 impl Controller {
     /// Becomes inactive. With `snapshot_on_promotion`, it also reverts uncommitted metadata.

@@ -1,8 +1,9 @@
 //! Elections: epochs, votes, and resignations. Kafka: `QuorumState`, `KafkaRaftClient`.
 
+use super::ledger::Fact;
 use super::member::{Contact, Fetching, Following, Leading, QuorumState, Role};
 use super::rules::{PreVote, VoterIdentity};
-use super::{Context, Fact, Side};
+use super::{Context, Side};
 use crate::consensus::net::{Layer, Mark, Slot};
 use crate::message::raft::{Ballot, Content, Entry, Msg, Notice, Vote, VoterKey};
 use crate::rules::Switch;

@@ -7,7 +7,7 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::message::raft::{Entry, entries};
-use crate::terms::Offset;
+use crate::terms::ids::Offset;
 use crate::terms::members::{Epoch, NodeId, NodeSet};
 
 /// An event that a member announces to the ledger.

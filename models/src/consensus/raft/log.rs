@@ -3,13 +3,11 @@
 use serde::{Deserialize, Serialize};
 use sim_core::{Journal, Tear};
 
-use super::Rules;
-use crate::message::raft::{Tip, VoterKey};
+use super::rules::Rules;
+use crate::message::raft::{Content, Entry, Tip, VoterKey};
 use crate::rules::Switch;
-use crate::terms::Offset;
+use crate::terms::ids::Offset;
 use crate::terms::members::Epoch;
-
-pub use crate::message::raft::{Content, Decision, Entry, entries};
 
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Log {

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 use crate::message::raft::{Content, Entry};
-use crate::terms::Offset;
+use crate::terms::ids::Offset;
 use crate::terms::members::Epoch;
 
 /// State of the controller in memory.

@@ -8,8 +8,8 @@ use sim_core::{Fate, File};
 
 use crate::consensus::net::Mark;
 use crate::message::raft::VoterKey;
+use crate::terms::ids::{Directory, Offset};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
-use crate::terms::{Directory, Offset};
 
 /// The file `quorum-state`. Kafka: `QuorumStateData`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -4,12 +4,13 @@ use alloc::collections::BTreeMap;
 
 use sim_core::Budget;
 
+use super::ledger::Ledger;
 use super::member::{Contact, DelayedFetch, Following, Leading, QuorumState, Role};
 use super::rules::PreVote;
-use super::{Config, Ledger, Value};
+use super::{Config, Value};
 use crate::consensus::net::{Kind, Layer, Links, Mark, Slot};
 use crate::message::raft::{Content, Entry, Fetch, Msg, Vote, VoterKey};
-use crate::terms::Offset;
+use crate::terms::ids::Offset;
 use crate::terms::members::{NodeId, NodeSet};
 
 /// Swaps two voters in all values, and clears fields that no rule and no property reads.
@@ -231,15 +232,13 @@ mod tests {
     use alloc::collections::BTreeSet;
     use alloc::vec::Vec;
 
-    use sim_core::Scratch;
-    use sim_core::chooser::ChoiceEnumerator;
+    use sim_core::{ChoiceEnumerator, Scratch};
 
     use super::*;
     use crate::consensus::net::Faults;
-    use crate::consensus::raft::Flushing;
-    use crate::consensus::raft::Rules;
-    use crate::consensus::raft::World;
+    use crate::consensus::raft::rules::Rules;
     use crate::consensus::raft::settle::settled;
+    use crate::consensus::raft::{Flushing, World};
 
     /// Number of states to check in each quorum.
     const STATES: usize = 150;

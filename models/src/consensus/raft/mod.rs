@@ -16,12 +16,12 @@
 //!
 //! The model has no clock. The role of a member determines which timers can fire, and a budget limits how often they do.
 
-pub mod config;
+pub(crate) mod config;
 pub mod controller;
 pub(crate) mod election;
 pub mod ledger;
-pub mod log;
-pub mod machine;
+pub(crate) mod log;
+pub(crate) mod machine;
 pub mod member;
 pub mod mirror;
 mod model;
@@ -30,15 +30,10 @@ pub(crate) mod reconfig;
 pub(crate) mod replication;
 pub mod rules;
 pub mod settle;
-pub mod slots;
+pub(crate) mod slots;
 pub(crate) mod step;
 
 pub use config::{Config, Flushing};
-pub use ledger::{Fact, Ledger};
 pub use log::Log;
 pub use machine::Controller;
-pub use member::Member;
-pub use rules::Rules;
 pub use slots::{Command, Context, ControllerSide, Raft, Side, Stage, Timer, Value, World, WriteSide};
-
-pub use crate::message::raft as message;

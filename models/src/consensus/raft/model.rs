@@ -4,8 +4,9 @@ use alloc::vec::Vec;
 
 use sim_core::{Action, Input, Model, Never, Offer, Offers, Op, Queue, Span};
 
-use super::member::{Contact, Following, Role};
-use super::{Command, Config, Controller, Fact, Flushing, Ledger, Log, Member, Raft, Stage, Timer, Value, step};
+use super::ledger::{Fact, Ledger};
+use super::member::{Contact, Following, Member, Role};
+use super::{Command, Config, Controller, Flushing, Log, Raft, Stage, Timer, Value, step};
 use crate::consensus::net::{
     Fault, Kind, Layer, LinkHealing, Links, Local, Mark, MemberEvent, Quorum, Slot, lanes, of_links, of_process,
     of_queue, offered_by, on_queue,

@@ -2,13 +2,14 @@
 
 use sim_core::Fate;
 
+use super::ledger::Fact;
 use super::member::{QuorumState, Role};
-use super::{Context, Fact, Log, Side};
+use super::{Context, Log, Side};
 use crate::consensus::net::{End, Layer};
 use crate::message::raft::{Msg, Notice};
 use crate::rules::Switch;
-use crate::terms::Offset;
 use crate::terms::choices::ENTRIES_LOST;
+use crate::terms::ids::Offset;
 use crate::terms::members::NodeSet;
 
 /// Starts the process from its quorum-state file and its log. Kafka: `QuorumState.initialize`.

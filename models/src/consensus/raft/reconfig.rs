@@ -1,8 +1,9 @@
 //! Changes of the voter set, one record each. Kafka: `AddVoterHandler`, `RemoveVoterHandler` (KIP-853).
 
+use super::ledger::Fact;
 use super::member::Role;
 use super::rules::{PendingReconfig, ReconfigGate};
-use super::{Command, Context, Fact, Side};
+use super::{Command, Context, Side};
 use crate::message::raft::{Content, VoterKey};
 use crate::terms::Code;
 use crate::terms::members::NodeId;

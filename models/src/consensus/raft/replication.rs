@@ -3,12 +3,13 @@
 use alloc::vec::Vec;
 
 use super::election::MessageAge;
+use super::ledger::Fact;
 use super::member::{Contact, DelayedFetch, Fetching, Role};
-use super::{Context, Fact, Side};
+use super::{Context, Side};
 use crate::consensus::net::Layer;
 use crate::message::raft::{Content, Entry, Fetch, Fetched, Msg, Notice, Tip};
 use crate::rules::Switch;
-use crate::terms::Offset;
+use crate::terms::ids::Offset;
 use crate::terms::members::{Epoch, NodeId};
 
 impl Side<'_> {

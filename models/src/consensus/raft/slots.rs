@@ -5,7 +5,9 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::{Queue, footprint};
 
-use super::{Controller, Ledger, Log, Member};
+use super::ledger::Ledger;
+use super::member::Member;
+use super::{Controller, Log};
 use crate::consensus::net::{Faults, Links, Slot};
 use crate::message::raft::Msg;
 use crate::terms::members::NodeId;

@@ -4,13 +4,11 @@
 
 use sim_core::{Action, Input, Offer, Offers, Op};
 
-use super::{ClientSide, Command, Config, Context, Fact, Zab};
+pub use super::session::Place;
+use super::{Client, ClientSide, Command, Config, Context, Fact, Zab};
 use crate::consensus::net::{Fault, Kind, Mark, Slot};
 use crate::message::zab::{Content, Msg, Txn};
 use crate::terms::members::{Lane, NodeId};
-
-pub use super::Client;
-pub use super::session::Place;
 
 /// Offers the actions of the client. It can write while an earlier write is in flight. Moving to another server drops all requests in
 /// flight, except those that the previous server has already forwarded.

@@ -7,9 +7,8 @@ use sim_core::{Fate, File, Journal, Tear};
 
 use super::connections::Service;
 use crate::consensus::net::Mark;
+use crate::message::zab::{Txn, Zxid, last};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
-
-pub use crate::message::zab::{Content, Tip, Txn, Zxid, last, txns};
 
 /// Progress of a follower with its leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

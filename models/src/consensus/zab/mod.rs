@@ -17,25 +17,22 @@
 
 pub mod broadcast;
 pub mod client;
-pub mod config;
+pub(crate) mod config;
 pub mod connections;
 pub mod election;
-pub mod ledger;
+pub(crate) mod ledger;
 pub mod member;
 mod model;
 pub mod process;
-pub mod rules;
+pub(crate) mod rules;
 pub mod service;
-pub mod session;
+pub(crate) mod session;
 pub mod settle;
-pub mod slots;
+pub(crate) mod slots;
 pub mod step;
 
 pub use config::Config;
 pub use ledger::{Fact, Ledger};
-pub use member::{Log, Member};
 pub use rules::Rules;
 pub use session::Client;
 pub use slots::{ClientSide, Command, Context, Side, Stages, Timer, Value, World, Zab};
-
-pub use crate::message::zab as message;

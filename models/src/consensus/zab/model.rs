@@ -5,8 +5,8 @@ use alloc::vec::Vec;
 use sim_core::{Action, Input, Model, Never, Offer, Offers, Op, Queue, Span};
 
 use super::client::of_client;
-use super::member::{Role, Stage};
-use super::{Client, Command, Config, Fact, Ledger, Log, Member, Stages, Timer, Value, Zab, step};
+use super::member::{Log, Member, Role, Stage};
+use super::{Client, Command, Config, Fact, Ledger, Stages, Timer, Value, Zab, step};
 use crate::consensus::net::{
     Fault, Kind, Layer, LinkHealing, Links, Local, Mark, MemberEvent, Quorum, Slot, lanes, of_links, of_process,
     of_queue, offered_by, on_queue,

@@ -2,8 +2,8 @@
 
 use sim_core::Fate;
 
-use super::member::Role;
-use super::{Context, Fact, Log, Side};
+use super::member::{Log, Role};
+use super::{Context, Fact, Side};
 use crate::consensus::net::End;
 use crate::terms::choices::TRANSACTIONS_LOST;
 

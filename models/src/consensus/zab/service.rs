@@ -1,12 +1,11 @@
 //! Client requests at a server: connections, reads, and writes that go to the leader. ZooKeeper: `ZooKeeperServer`,
 //! `FollowerRequestProcessor`, `LearnerHandler`.
 
+use super::connections::Connection;
 use super::member::{Phase, Role, Stage};
 use super::{Context, Side, broadcast};
 use crate::message::zab::{Content, Msg, Zxid, last};
 use crate::terms::members::NodeId;
-
-pub use super::connections::{Connection, Service};
 
 /// Handles a connection request. ZooKeeper: `ZooKeeperServer.processConnectRequest`, `LearnerZooKeeperServer.revalidateSession`.
 pub fn on_connect(at: Side<'_>, cx: &mut Context<'_>, client: NodeId, seen: Zxid) {

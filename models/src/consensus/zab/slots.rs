@@ -5,7 +5,8 @@ use core::fmt;
 use serde::{Deserialize, Serialize};
 use sim_core::{Queue, footprint};
 
-use super::{Client, Ledger, Log, Member};
+use super::member::{Log, Member};
+use super::{Client, Ledger};
 use crate::consensus::net::{Faults, Links, Slot};
 use crate::message::zab::Msg;
 use crate::terms::members::NodeId;

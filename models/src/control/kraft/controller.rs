@@ -20,10 +20,9 @@ use crate::metadata::{
 };
 use crate::rules::{Rules, Switch, UncleanShutdown};
 use crate::state::kraft::Controller;
-use crate::state::{Slot, Value};
-use crate::terms::{
-    BrokerEpoch, BrokerId, Brokers, Choice, Code, Directory, Election, Moment, Node, Partition, PartitionEpoch, Timer,
-};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, Directory, Node, Partition, PartitionEpoch};
+use crate::terms::{Choice, Code, Election, Moment, Timer};
 use crate::{Context, Kafka};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;

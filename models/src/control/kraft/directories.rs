@@ -5,7 +5,7 @@ use super::controller::{Batch, PartitionTarget};
 use crate::Context;
 use crate::decisions::partition_change::without;
 use crate::metadata::{DirectoryRecord, Record};
-use crate::terms::{BrokerEpoch, BrokerId, Directory, Partition};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Directory, Partition};
 
 /// Records the directories that a broker has online, and takes the replicas in all others out of leadership and the ISR (rule
 /// 17). Kafka: `ReplicationControlManager.handleDirectoriesOffline`.

@@ -8,7 +8,7 @@ use crate::message::{Msg, RequestedState, Standing};
 use crate::metadata::BrokerState;
 use crate::rules::{ShutdownTarget, UnfenceAt};
 use crate::state::controlled_shutdowns::Read;
-use crate::terms::{BrokerEpoch, BrokerId, Brokers, Node, Offset};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, Node, Offset};
 
 /// Handles a heartbeat: fences, unfences or shuts down the broker (KIP-631).
 ///

@@ -8,18 +8,13 @@ mod unclean_recovery;
 
 use crate::Context;
 use crate::message::Msg;
-use crate::terms::BrokerId;
-
+use crate::state::controlled_shutdowns::Read;
+use crate::terms::ids::BrokerId;
 pub(crate) use controller::{Batch, Leaving, on_early_metadata_fetch, register, until_looked_for};
 pub use controller::{ControllerSide, on_alter_partition, on_assign, on_balance, on_register, on_session_end};
 pub use heartbeat::on_heartbeat;
 pub use operator::on_command;
 pub(crate) use unclean_recovery::{on_log_info, on_log_info_lost, on_recovery_timeout};
-
-pub use super::raft_host as quorum;
-pub use crate::state::controlled_shutdowns::{ControlledShutdowns, Read};
-pub use crate::state::kraft::Controller;
-pub use crate::state::missed_heartbeats::MissedHeartbeats;
 
 /// Passes a request of a broker to its handler. `read` is how far the broker has read the metadata log.
 pub(crate) fn on_request(at: ControllerSide<'_>, cx: &mut Context<'_>, from: BrokerId, msg: &Msg, read: Read) {

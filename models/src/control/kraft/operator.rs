@@ -14,7 +14,8 @@ use crate::decisions::zk_election;
 use crate::fact::Fact;
 use crate::message::Command;
 use crate::metadata::{Assignment, BrokerState, LogRecord, PartitionState, Record};
-use crate::terms::{BrokerId, Brokers, Choice, Code, Election, Partition, TopicIndex, TopicSettings, UncleanElection};
+use crate::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
+use crate::terms::{Choice, Code, Election, TopicSettings, UncleanElection};
 
 /// Executes an operator's command, and announces the result.
 pub fn on_command(mut at: ControllerSide<'_>, cx: &mut Context<'_>, command: &Command) {

@@ -12,7 +12,8 @@ use crate::message::log_info::LogInfo;
 use crate::metadata::{PartitionState, Recovery};
 use crate::rules::RecoveryStrategy;
 use crate::state::kraft::LogQuery;
-use crate::terms::{BrokerId, Brokers, Choice, Election, Node, Partition, Timer};
+use crate::terms::ids::{BrokerId, Brokers, Node, Partition};
+use crate::terms::{Choice, Election, Timer};
 
 /// Handles a replica's response to `GetReplicaLogInfo`.
 pub(crate) fn on_log_info(mut at: ControllerSide<'_>, cx: &mut Context<'_>, from: BrokerId, response: LogInfo) {

@@ -8,7 +8,8 @@ use super::Part;
 use crate::config::TimeModel;
 use crate::message::Msg;
 use crate::state::slots;
-use crate::terms::{BrokerId, Node, Timer};
+use crate::terms::Timer;
+use crate::terms::ids::{BrokerId, Node};
 use crate::{Context, Kafka};
 
 /// Forwards a request to the current leader, according to this process.

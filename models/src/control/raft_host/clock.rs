@@ -10,8 +10,9 @@ use crate::config::TimeModel;
 use crate::consensus::raft::rules::PreVote;
 use crate::consensus::raft::{election, replication};
 use crate::message::raft::VoterKey;
+use crate::terms::Timer;
+use crate::terms::ids::Node;
 use crate::terms::members::{NodeId, NodeSet};
-use crate::terms::{Node, Timer};
 
 /// Number of different election timeouts.
 const LENGTHS: u32 = 8;

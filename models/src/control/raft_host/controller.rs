@@ -17,13 +17,12 @@ use crate::message::raft::{Content, Decision, Entry, Notice};
 use crate::message::{Command, Msg};
 use crate::rules::Switch;
 use crate::state::controlled_shutdowns::{ControlledShutdowns, Read};
-use crate::state::raft_host::{Committed, Pending, RaftManager};
-use crate::state::{Slot, Value};
+use crate::state::raft_host::{Committed, Pending, QuorumController, RaftManager};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerId, Node, Offset, Partition};
 use crate::terms::members::{Epoch, NodeId};
-use crate::terms::{BrokerId, Lane, Mark, Moment, Node, Offset, Partition, Timer, supplied};
+use crate::terms::{Lane, Mark, Moment, Timer, supplied};
 use crate::{Context, Kafka};
-
-pub use crate::state::raft_host::QuorumController;
 
 sim_core::footprint! { Kafka, Slot, Value;
     /// A controller with its raft member, for requests and timers.

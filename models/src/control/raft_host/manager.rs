@@ -8,17 +8,17 @@ use sim_core::{Arrival, Effects, Hold, Op, Since, Timers};
 use crate::Context;
 use crate::config::TimeModel;
 use crate::consensus::net;
+use crate::consensus::raft::ledger::Fact;
 use crate::consensus::raft::member::Role;
 use crate::consensus::raft::{self, Raft, election, process, reconfig, replication, step};
 use crate::message::Msg;
 use crate::message::raft::{Content, Entry, Msg as RaftMsg, Notice};
 use crate::metadata::{Cluster, Record};
-use crate::state::raft_host::{Committed, FirstMetadata, PATIENCE};
-use crate::state::{Slot, Value, slots};
+use crate::state::raft_host::{Committed, FirstMetadata, PATIENCE, RaftManager};
+use crate::state::slots::{self, Slot, Value};
+use crate::terms::ids::{BrokerId, Node, Offset};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
-use crate::terms::{BrokerId, Code, End, Lane, Mark, Node, Offset, Timer};
-
-pub use crate::state::raft_host::RaftManager;
+use crate::terms::{Code, End, Lane, Mark, Timer};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The raft member of a controller.
@@ -176,8 +176,7 @@ pub(super) enum Kind {
 
 impl Standing {
     pub(super) fn of(manager: &RaftManager) -> Self {
-        use crate::consensus::raft::member::Contact;
-        use crate::consensus::raft::member::Following;
+        use crate::consensus::raft::member::{Contact, Following};
         let kind = match &manager.member.role {
             Role::Down => Kind::Down,
             Role::Unattached => Kind::Waiting,
@@ -273,7 +272,7 @@ impl Part<'_> {
             match (slot, op) {
                 (_, Op::Push(RaftMsg::Notice(notice))) => self.notice(cx, notice),
                 // A second quorum has no other nodes, and its log is not the metadata of the cluster.
-                (_, Op::Push(RaftMsg::Begin(_)) | Op::Record(_, raft::Fact::Committed { .. }))
+                (_, Op::Push(RaftMsg::Begin(_)) | Op::Record(_, Fact::Committed { .. }))
                     if self.manager.is_standalone() => {}
                 (net::Slot::Queue(_, to, _), Op::Push(msg)) => cx.send(roster.node(to), Msg::Raft(Box::new(msg))),
                 // Needed only by searches, where equivalent states must compare equal. With a clock, ignored responses have no effect.

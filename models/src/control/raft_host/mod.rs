@@ -13,13 +13,10 @@
 mod channel;
 mod clock;
 pub mod committed;
-pub mod controller;
-pub mod manager;
+pub(crate) mod controller;
+pub(crate) mod manager;
 
 pub(crate) use channel::{on_channel, on_forward, on_refused};
 pub(crate) use clock::{on_timer, span};
 pub use controller::{ActiveSide, QuorumControllerSide};
 pub use manager::{ObserverSide, Part, VoterSide};
-
-pub use crate::config::roster::{self, Roster};
-pub use crate::state::raft_host::{Committed, QuorumController, RaftManager};

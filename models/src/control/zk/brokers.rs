@@ -13,7 +13,8 @@ use crate::message::zk_control::{Fate, MetadataReason};
 use crate::metadata::{Assignment, BrokerState, Cluster, PartitionState, Record, Registration};
 use crate::rules::BounceDetection;
 use crate::state::zk::{Active, ControllerEvent, Plan, Planned, RequestPurpose, Resume, Session, Stop, Then};
-use crate::terms::{BrokerEpoch, BrokerId, Brokers, Code, ControllerEpoch, Directory, Node, Partition, TopicIndex};
+use crate::terms::Code;
+use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, ControllerEpoch, Directory, Node, Partition, TopicIndex};
 
 impl KafkaControllerSide<'_> {
     /// Starts acting as the controller, with the state read from ZooKeeper.

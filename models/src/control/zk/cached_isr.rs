@@ -10,7 +10,7 @@ use crate::Context;
 use crate::metadata::PartitionState;
 use crate::rules::IsrAuthority;
 use crate::state::zk::{ControllerEvent, Then};
-use crate::terms::{BrokerId, Partition};
+use crate::terms::ids::{BrokerId, Partition};
 
 impl KafkaControllerSide<'_> {
     pub(super) fn leaders_write_isrs(&self, cx: &Context<'_>) -> bool {

@@ -8,7 +8,8 @@ use crate::message::Msg;
 use crate::message::zk_control::{LeaderAndIsr, MetadataReason, Sender, StopReplica, UpdateMetadata};
 use crate::metadata::{Cluster, PartitionState};
 use crate::state::zk::{Planned, Stop};
-use crate::terms::{BrokerId, Brokers, Node, Partition, TopicId, TopicIndex, TopicSettings};
+use crate::terms::TopicSettings;
+use crate::terms::ids::{BrokerId, Brokers, Node, Partition, TopicId, TopicIndex};
 
 impl KafkaControllerSide<'_> {
     /// Returns all brokers registered with this controller, in order.

@@ -5,7 +5,7 @@ use super::KafkaControllerSide;
 use crate::Context;
 use crate::message::zk_control::StorageError;
 use crate::state::zk::{ControllerEvent, Plan, RequestPurpose, Then};
-use crate::terms::{BrokerEpoch, BrokerId, Partition};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Partition};
 
 /// Queues the response of a broker whose replica is offline, unless it belongs to a request of an earlier controller.
 pub(crate) fn on_storage_error(

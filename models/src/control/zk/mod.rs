@@ -19,16 +19,11 @@ use crate::message::zookeeper::{Request, Watch, ZkResponse};
 use crate::message::{AlterPartition, Altered, Command, Msg};
 use crate::rules::{ExpiredController, ZkWriteFencing};
 use crate::state::broker::ControllerFence as Allegiance;
-use crate::state::{Slot, Value};
-use crate::terms::{BrokerEpoch, BrokerId, Code, Election, Node, Timer};
-
+use crate::state::slots::{Slot, Value};
+use crate::state::zk::{ControllerEvent, KafkaController, RequestPurpose, Session, Then};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Node};
+use crate::terms::{Code, Election, Timer};
 pub(crate) use directories::on_storage_error;
-
-pub use crate::message::zk_control::{Fate, LeaderAndIsr, MetadataReason, Sender, StopReplica, UpdateMetadata};
-pub use crate::state::zk::{
-    Active, ControllerEvent, KafkaController, Leaving, Phase, Plan, Planned, RequestPurpose, Resume, Session, Stop,
-    Then,
-};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The controller on a broker.

@@ -12,7 +12,8 @@ use crate::message::zookeeper::Write;
 use crate::metadata::{Assignment, Cluster, PartitionState};
 use crate::rules::{IsrAuthority, ReassignmentIsr};
 use crate::state::zk::{ControllerEvent, Leaving, Phase, Plan, RequestPurpose, Resume, Stop, Then, Why};
-use crate::terms::{BrokerId, Brokers, Code, Partition, TopicIndex, UncleanElection};
+use crate::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
+use crate::terms::{Code, UncleanElection};
 
 impl KafkaControllerSide<'_> {
     /// Returns the assignment for a reassignment to `target`. Without a target, returns the one that cancels the running reassignment.

@@ -16,7 +16,8 @@ use crate::message::zookeeper::Write;
 use crate::message::{AlterPartition, Command};
 use crate::metadata::{Assignment, Cluster, PartitionState, Record, Recovery};
 use crate::state::zk::{ControllerEvent, Plan, RequestPurpose, Then};
-use crate::terms::{BrokerId, Brokers, Code, Election, Partition, Timer, TopicIndex, TopicSettings, UncleanElection};
+use crate::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
+use crate::terms::{Code, Election, Timer, TopicSettings, UncleanElection};
 
 impl KafkaControllerSide<'_> {
     /// Adopts ISR changes that leaders wrote themselves, and sends them to all brokers.

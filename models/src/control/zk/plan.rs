@@ -11,7 +11,8 @@ use crate::message::{Altered, Msg};
 use crate::metadata::PartitionState;
 use crate::rules::ZkWriteFencing;
 use crate::state::zk::{ControllerEvent, Phase, Plan, Planned, RequestPurpose, Then};
-use crate::terms::{Choice, Code, Node, Partition};
+use crate::terms::ids::{Node, Partition};
+use crate::terms::{Choice, Code};
 
 impl KafkaControllerSide<'_> {
     /// Sends the writes of a plan to ZooKeeper. Without writes, finishes the plan at once.

@@ -15,9 +15,8 @@ use crate::message::Msg;
 use crate::message::zookeeper::{Request, Watch, ZkResponse};
 use crate::metadata::{Assignment, BrokerState, PartitionState, Record, Registration};
 use crate::state::zookeeper::Session;
-use crate::terms::{
-    BrokerEpoch, BrokerId, Brokers, Choice, Directory, Node, Partition, Timer, TopicIndex, TopicSettings,
-};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, Directory, Node, Partition, TopicIndex};
+use crate::terms::{Choice, Timer, TopicSettings};
 
 /// Handles a request by a broker's session.
 pub fn on_request(

@@ -14,9 +14,8 @@ use crate::message::zookeeper::{Changed, Stored, Write, ZkResponse};
 use crate::message::{AlterPartition, Altered, Msg};
 use crate::metadata::{PartitionState, Record};
 use crate::rules::IsrCasFailure;
-use crate::terms::{
-    BrokerId, Brokers, Choice, Code, ControllerEpoch, Node, Partition, PartitionEpoch, Timer, TopicIndex,
-};
+use crate::terms::ids::{BrokerId, Brokers, ControllerEpoch, Node, Partition, PartitionEpoch, TopicIndex};
+use crate::terms::{Choice, Code, Timer};
 
 /// Applies the writes of a controller. Kafka: `KafkaZkClient.retryRequestsUntilConnected` with `checkOp` of `/controller_epoch`.
 pub(super) fn multi(

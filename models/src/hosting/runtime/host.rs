@@ -8,7 +8,7 @@ use sim_core::Instant;
 use crate::coordinator::{RequestId, TopicPartition, group, txn};
 use crate::replication::Leadership;
 use crate::state::coordinator::{HostedGroup, HostedTransaction};
-use crate::terms::{BrokerId, Offset, Partition};
+use crate::terms::ids::{BrokerId, Offset, Partition};
 
 /// One batch of a coordinator's log.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -20,8 +20,7 @@ use sim_core::{Instant, Span};
 
 use crate::coordinator::{CoordinatorError, group, txn};
 use crate::state::coordinator::{ClockedTimer, Coordinator, Owner};
-use crate::terms::Offset;
-
+use crate::terms::ids::Offset;
 pub(super) use groups::in_context;
 pub use host::{Host, Record, Stored};
 

@@ -9,7 +9,8 @@ use super::{Host, Record, Runtime};
 use crate::coordinator::txn::{Context, Effect, Input, Marker, Metadata, Request, Response, Timer, Transaction};
 use crate::coordinator::{CoordinatorError, RequestId, TopicPartition};
 use crate::state::coordinator::{ClockedTimer, Delivery, HostedTransaction};
-use crate::terms::{BrokerId, Code, Partition};
+use crate::terms::Code;
+use crate::terms::ids::{BrokerId, Partition};
 
 /// The pause before a marker is sent again.
 const BACKOFF: Span = Span::from_ms(100);

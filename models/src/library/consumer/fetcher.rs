@@ -11,7 +11,8 @@ use super::state::{Consumer, Cursor, Fatal, Found, Host, Notice, Offsets, Query,
 use crate::coordinator::TopicPartition;
 use crate::library::subscription::{FetchErrorAction, Validation, remedy, validate};
 use crate::state::application::Position;
-use crate::terms::{Code, LeaderEpoch, Offset};
+use crate::terms::Code;
+use crate::terms::ids::{LeaderEpoch, Offset};
 
 impl Consumer {
     /// Returns the partitions for which its application waits, because they have no leader or a request in flight.

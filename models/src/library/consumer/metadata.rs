@@ -5,7 +5,7 @@ use sim_core::{Instant, Span};
 use super::state::{Consumer, Host, Leader};
 use crate::coordinator::TopicPartition;
 use crate::coordinator::group::member::Stage;
-use crate::terms::{BrokerId, LeaderEpoch};
+use crate::terms::ids::{BrokerId, LeaderEpoch};
 
 /// `retry.backoff.ms`
 const BACKOFF: Span = Span::from_ms(100);

@@ -11,7 +11,7 @@ use crate::coordinator::group::{Committed, Fetched};
 use crate::coordinator::{Partitions, TopicPartition};
 use crate::library::subscription::{commit_request, fetch_request, fetched_position, follow_assignment};
 use crate::state::application::Position;
-use crate::terms::{LeaderEpoch, Offset};
+use crate::terms::ids::{LeaderEpoch, Offset};
 
 impl Consumer {
     /// Gives the application the records that have arrived, asks for the next ones, and commits if that is due.

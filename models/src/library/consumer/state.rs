@@ -11,7 +11,8 @@ use crate::coordinator::group::{Reconciled, Request, Response};
 use crate::coordinator::{CoordinatorError, PartitionCounts, Partitions, TopicPartition};
 use crate::message::EpochEnd;
 use crate::state::application::Position;
-use crate::terms::{BrokerId, Code, LeaderEpoch, Offset, RecordId, TopicId};
+use crate::terms::Code;
+use crate::terms::ids::{BrokerId, LeaderEpoch, Offset, RecordId, TopicId};
 
 /// The interval between two reads (`fetch.max.wait.ms`), and between two tries to get the committed offsets.
 pub const POLL: Span = Span::from_ms(500);

@@ -9,7 +9,8 @@ use super::turn::Turn;
 use crate::config::sender::Library;
 use crate::message::producing::{Record, Then};
 use crate::state::sender::Batch;
-use crate::terms::{BatchTimer, BrokerId, Partition, RecordId, Timer};
+use crate::terms::ids::{BrokerId, Partition, RecordId};
+use crate::terms::{BatchTimer, Timer};
 
 /// `DefaultRecordBatch.RECORD_BATCH_OVERHEAD`
 const HEADER_BYTES: u32 = 61;

@@ -8,7 +8,7 @@ use super::turn::Turn;
 use crate::config::sender::Library;
 use crate::rules::coordination::MissedDeadline;
 use crate::state::sender::Batch;
-use crate::terms::RecordId;
+use crate::terms::ids::RecordId;
 
 impl Turn<'_, '_> {
     /// Fails a batch, unless the producer overlooks it. It then stays in flight without a timer.

@@ -10,7 +10,8 @@ use crate::message::Msg;
 use crate::message::producing::{Led, Request, Then};
 use crate::state::sender::Metadata;
 use crate::terms::choices::METADATA_BROKER;
-use crate::terms::{BrokerId, Brokers, Code, Node, PartitionResult, Timer, TopicId, TopicIndex};
+use crate::terms::ids::{BrokerId, Brokers, Node, TopicId, TopicIndex};
+use crate::terms::{Code, PartitionResult, Timer};
 
 impl Turn<'_, '_> {
     /// Takes the partitions and leaders of a response. From 2.2 on, it ignores leaders of earlier epochs (KIP-320).

@@ -27,13 +27,14 @@ use sim_core::{Input, Timers};
 use crate::config::TimeModel;
 use crate::message::producing::{Record, Response, Target, Then, Write};
 use crate::message::{Command, Msg};
-use crate::state::Slot;
 use crate::state::sender::Sender;
-use crate::terms::{BatchTimer, ClientId, Node, RecordId, Timer};
+use crate::state::slots::Slot;
+use crate::terms::ids::{ClientId, Node, RecordId};
+use crate::terms::{BatchTimer, Timer};
 use crate::{Context, Kafka};
-use turn::Turn;
 
 pub use partitioner::DRAW;
+use turn::Turn;
 
 /// The bytes of a record without a key, besides a short value.
 const RECORD_BYTES: u32 = 7;

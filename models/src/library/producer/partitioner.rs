@@ -10,7 +10,8 @@ use super::turn::Turn;
 use crate::config::sender::Stickiness;
 use crate::fact::Fact;
 use crate::message::producing::{Record, Target};
-use crate::terms::{BatchTimer, Partition, Timer};
+use crate::terms::ids::Partition;
+use crate::terms::{BatchTimer, Timer};
 
 /// The label of the draw of a partition. Its first alternative is the partition after the last one.
 pub const DRAW: &str = "partition of records without a key";

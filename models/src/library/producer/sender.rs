@@ -11,9 +11,10 @@ use crate::fact::Fact;
 use crate::message::Msg;
 use crate::message::producing::{PartitionBatch, Request};
 use crate::rules::coordination::MissedDeadline;
-use crate::state::Slot;
 use crate::state::sender::Batch;
-use crate::terms::{Acks, BatchTimer, BrokerId, Code, Lane, Mark, Node, Offset, PartitionResult, RecordId, Timer};
+use crate::state::slots::Slot;
+use crate::terms::ids::{BrokerId, Node, Offset, RecordId};
+use crate::terms::{Acks, BatchTimer, Code, Lane, Mark, PartitionResult, Timer};
 
 /// The backoff has reached any maximum after so many attempts.
 const DOUBLINGS_MAX: u8 = 16;

@@ -6,7 +6,8 @@ use core::mem;
 use super::turn::Turn;
 use crate::coordinator::txn::Producer;
 use crate::state::sender::{Batch, Sender, Sequences};
-use crate::terms::{Code, Partition, Stamp};
+use crate::terms::ids::Partition;
+use crate::terms::{Code, Stamp};
 
 /// The distance between the producer ids of one client. The first ids of all clients are below it.
 const PRODUCER_ID_STRIDE: i64 = 1 << 24;
@@ -209,7 +210,7 @@ fn end(batch: &Batch, stamp: Stamp) -> i32 {
 #[cfg(test)]
 mod tests {
     use super::{Partition, Producer, Sender, Sequences};
-    use crate::terms::TopicIndex;
+    use crate::terms::ids::TopicIndex;
 
     #[test]
     fn a_new_producer_id_starts_its_sequences_again() {

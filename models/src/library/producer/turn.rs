@@ -8,7 +8,8 @@ use crate::Context;
 use crate::config::TimeModel;
 use crate::config::sender::{SenderConfig, Settings};
 use crate::state::sender::Sender;
-use crate::terms::{ClientId, Partition, Timer};
+use crate::terms::Timer;
+use crate::terms::ids::{ClientId, Partition};
 
 pub(super) struct Turn<'t, 'c> {
     pub(super) own: &'t mut Sender,

@@ -8,8 +8,9 @@ use crate::rules::Rules;
 use crate::state::continuation::RemoteStep;
 use crate::state::log::Log;
 use crate::state::tiered::{RemoteLogManager, RemoteSegment, SegmentId, SegmentState, StoredSegment};
+use crate::terms::Thread;
+use crate::terms::ids::Offset;
 use crate::terms::tiered::{RemoteStorage, TierFact};
-use crate::terms::{Offset, Thread};
 
 /// The next work of a copy task.
 pub(super) enum CopyWork {

@@ -7,8 +7,9 @@ use crate::config::TimeModel;
 use crate::message::Relayed;
 use crate::replication::{ReplicaSide, publish, reads, relayed};
 use crate::state::continuation::{Deletions, NextStep, RemoteStep};
+use crate::terms::ids::{BrokerId, ClientId, LeaderEpoch, Offset};
 use crate::terms::tiered::{Deletion, StoreHealth, TierChange, TierCommand, TierFact, TierTimer};
-use crate::terms::{BrokerId, ClientId, End, LeaderEpoch, Offset, Thread};
+use crate::terms::{End, Thread};
 
 /// Runs a task.
 pub fn on_timer(mut at: TieredSide<'_>, cx: &mut Context<'_>, timer: TierTimer) {

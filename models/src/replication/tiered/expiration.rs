@@ -6,8 +6,9 @@ use crate::Context;
 use crate::config::TimeModel;
 use crate::state::continuation::{Deletions, RemoteStep};
 use crate::state::tiered::SegmentState;
+use crate::terms::Thread;
+use crate::terms::ids::Offset;
 use crate::terms::tiered::TierFact;
-use crate::terms::{Offset, Thread};
 
 impl TieredSide<'_> {
     pub(super) fn run_expiration_task(&mut self, cx: &mut Context<'_>) {

@@ -3,7 +3,7 @@
 use crate::rules::Rules;
 use crate::state::log::Log;
 use crate::state::tiered::{MetadataCache, RemoteSegment};
-use crate::terms::{LeaderEpoch, Offset};
+use crate::terms::ids::{LeaderEpoch, Offset};
 
 /// Returns the first offset of the earliest epoch that has a remote segment. Kafka: `findLogStartOffset`.
 pub(super) fn remote_start(rules: Rules<'_>, log: &Log, metadata: &MetadataCache) -> Offset {

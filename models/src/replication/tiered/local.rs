@@ -4,7 +4,7 @@ use super::side::TieredSide;
 use crate::Context;
 use crate::state::log::Log;
 use crate::state::tiered::RemoteLogManager;
-use crate::terms::Offset;
+use crate::terms::ids::Offset;
 use crate::terms::tiered::{RemoteStorage, TierFact};
 
 /// Returns the end offsets of the local segments that may be deleted once they are past their retention.

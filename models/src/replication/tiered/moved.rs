@@ -2,11 +2,12 @@
 
 use crate::Context;
 use crate::levels::Release;
-use crate::message::FetchResult;
-use crate::message::replication::{MovedToTier, RemoteEnd};
+use crate::message::replication::RemoteEnd;
+use crate::message::{FetchResult, MovedToTier};
 use crate::replication::PartitionSide;
+use crate::terms::Code;
+use crate::terms::ids::{BrokerId, Offset};
 use crate::terms::tiered::RemoteStorage;
-use crate::terms::{BrokerId, Code, Offset};
 
 /// The first release with `follower.fetch.last.tiered.offset.enable` (KIP-1023).
 const LAST_TIERED_OFFSET: Release = Release::new(4, 3);

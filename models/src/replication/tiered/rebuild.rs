@@ -4,13 +4,14 @@
 use super::side::TieredSide;
 use crate::Context;
 use crate::fact::Fact;
-use crate::message::replication::MovedToTier;
+use crate::message::MovedToTier;
 use crate::metadata::PartitionState;
 use crate::replication::PartitionSide;
 use crate::state::continuation::{NextStep, RemoteStep};
 use crate::state::tiered::{FetchPosition, RemoteSegment, SegmentId};
+use crate::terms::Thread;
+use crate::terms::ids::Offset;
 use crate::terms::tiered::TierFact;
-use crate::terms::{Offset, Thread};
 
 impl PartitionSide<'_> {
     /// Looks up the remote segment before the leader's local log, or before the first offset that is not copied (KIP-1023).

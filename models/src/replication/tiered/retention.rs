@@ -6,7 +6,7 @@ use crate::state::continuation::{Deletions, NextStep, RemoteStep};
 use crate::state::log::Log;
 use crate::state::replica::Replica;
 use crate::state::tiered::{RemoteLogManager, RemoteSegment, SegmentId, SegmentState};
-use crate::terms::Offset;
+use crate::terms::ids::Offset;
 use crate::terms::tiered::{Deletion, RemoteStorage};
 
 /// Returns what a run of the expiration task would delete now. `None` if it would change nothing.

@@ -10,8 +10,9 @@ use crate::config::TimeModel;
 use crate::replication::PartitionSide;
 use crate::state::replica::Role;
 use crate::state::tiered::RemoteLogManager;
+use crate::terms::ids::Node;
 use crate::terms::tiered::{RemoteStorage, TierTimer};
-use crate::terms::{Node, Thread, Timer};
+use crate::terms::{Thread, Timer};
 
 impl PartitionSide<'_> {
     /// Gives the replica the tasks of its new role, if its topic can be tiered. Kafka: `RemoteLogManager.onLeadershipChange`.

@@ -9,10 +9,11 @@ use crate::state::broker::Image;
 use crate::state::continuation::{NextStep, RemoteStep};
 use crate::state::log::Log;
 use crate::state::replica::Replica;
+use crate::state::slots::{Slot, Value};
 use crate::state::tiered::{RemoteLogManager, RemoteSegment, RemoteStore, SegmentState};
-use crate::state::{Slot, Value};
+use crate::terms::ids::{BrokerId, Node, Offset, Partition};
 use crate::terms::tiered::{RemoteStorage, TierFact, TierTimer};
-use crate::terms::{BrokerId, Mark, Node, Offset, Partition, Thread, Timer};
+use crate::terms::{Mark, Thread, Timer};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A tiered partition on one broker. A request to the store is one step, so it needs no messages.

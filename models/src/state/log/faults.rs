@@ -5,8 +5,8 @@ use alloc::vec::Vec;
 use super::Log;
 use super::segment_file::{Index, SegmentFile};
 use super::segments::TextFile;
-use crate::terms::Offset;
 use crate::terms::disks::{CheckpointFile, Cut, Damage, FileFault, IndexEntry, Position, TextFault};
+use crate::terms::ids::Offset;
 
 /// Returns the element at a position. `has` says whether an element is the one with a given offset.
 fn select<T>(all: &[T], position: Position, has: impl Fn(&T, Offset) -> bool) -> Option<&T> {

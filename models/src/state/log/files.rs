@@ -11,7 +11,8 @@ use super::Log;
 use super::segment_file::{CorruptFile, FileEntry, Index, SegmentFile};
 use crate::config::MessageFormat;
 use crate::terms::disks::Damage;
-use crate::terms::{Batch, LeaderEpoch, Offset, Records};
+use crate::terms::ids::{LeaderEpoch, Offset};
+use crate::terms::{Batch, Records};
 
 /// The batches that a broker sends for one fetch. It validates none of them (rule 1).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -7,8 +7,9 @@ use sim_core::{SmallVec, Trust};
 use super::Log;
 use super::segment_file::{FileEntry, Index, SegmentFile};
 use super::segments::TextFile;
+use crate::terms::Batch;
 use crate::terms::disks::{Damage, DiskEffect};
-use crate::terms::{Batch, Offset};
+use crate::terms::ids::Offset;
 
 /// What a new process finds in the directory of a log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,7 +4,7 @@ use alloc::boxed::Box;
 
 use super::segment_file::SegmentFile;
 use super::{LocalSegments, Log};
-use crate::terms::Offset;
+use crate::terms::ids::Offset;
 
 impl Log {
     /// The segments. The first call divides the log into one.

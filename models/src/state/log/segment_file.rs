@@ -4,8 +4,9 @@ use alloc::vec::Vec;
 
 use serde::{Deserialize, Serialize};
 
+use crate::terms::Batch;
 use crate::terms::disks::Damage;
-use crate::terms::{Batch, LeaderEpoch, Offset};
+use crate::terms::ids::{LeaderEpoch, Offset};
 
 /// The `.log` file of a segment, with its index.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

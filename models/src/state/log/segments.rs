@@ -6,8 +6,8 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 use super::segment_file::SegmentFile;
-use crate::terms::Offset;
 use crate::terms::disks::FileFault;
+use crate::terms::ids::Offset;
 use crate::terms::tiered::Extent;
 
 /// The boundaries of the local segments. The last segment is active. Kafka: `LogSegments`.

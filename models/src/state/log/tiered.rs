@@ -5,7 +5,8 @@
 
 use super::{LocalSegments, Log};
 use crate::state::tiered::Epochs;
-use crate::terms::{Batch, LeaderEpoch, Offset};
+use crate::terms::Batch;
+use crate::terms::ids::{LeaderEpoch, Offset};
 
 impl Log {
     /// The segments on the disk, if the topic can be tiered.

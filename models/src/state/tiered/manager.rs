@@ -5,8 +5,8 @@ use sim_core::SmallVec;
 
 use super::metadata::MetadataCache;
 use crate::metadata::PartitionState;
+use crate::terms::ids::{LeaderEpoch, Offset};
 use crate::terms::tiered::{TierSettings, TierTimer};
-use crate::terms::{LeaderEpoch, Offset};
 
 /// Kafka's `RemoteLogManager` for one partition.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]

@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 use sim_core::SmallVec;
 
 use crate::rules::Rules;
+use crate::terms::ids::{LeaderEpoch, Offset};
 use crate::terms::tiered::Extent;
-use crate::terms::{LeaderEpoch, Offset};
 
 /// Leader epochs with their first offsets, in ascending order.
 pub type Epochs = SmallVec<[(LeaderEpoch, Offset); 2]>;

@@ -7,5 +7,3 @@ mod store;
 pub use manager::{FetchPosition, RemoteLogManager};
 pub use metadata::{Epochs, MetadataCache, RemoteSegment, SegmentId, SegmentState};
 pub use store::{RemoteStore, StoredSegment};
-
-pub use super::log::{LocalSegment, LocalSegments};

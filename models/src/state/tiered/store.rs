@@ -7,8 +7,9 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
 use super::metadata::{Epochs, MetadataCache, RemoteSegment, SegmentId};
+use crate::terms::Batch;
+use crate::terms::ids::TopicId;
 use crate::terms::tiered::{Expired, StoreHealth, TierSettings};
-use crate::terms::{Batch, TopicId};
 
 /// The files of one segment in the store. Kafka: `LogSegmentData`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]

@@ -8,14 +8,13 @@ use super::{disks, hosting, raft_host, zookeeper};
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::message::Command;
-use crate::state::Slot;
 use crate::state::broker::{Life, Stage};
 use crate::state::replica::{Replica, Role};
-use crate::state::slots::lanes_at;
+use crate::state::slots::{Slot, lanes_at};
 use crate::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
-use crate::terms::{
-    BrokerEpoch, BrokerId, Disk, End, Event, Fault, Faults, Lane, Local, Mark, Node, Partition, Silence, Timer,
-};
+use crate::terms::faults::{Fault, Faults};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Node, Partition};
+use crate::terms::{Disk, End, Event, Lane, Local, Mark, Silence, Timer};
 
 /// The end of a process in a small cluster has fewer operations.
 const OPS_USUAL: usize = 32;

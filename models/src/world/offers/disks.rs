@@ -13,7 +13,9 @@ use crate::terms::disks::{
     BackupId, CheckpointFile, Cut, Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry,
     LogCommand, Position, TextFault,
 };
-use crate::terms::{BrokerId, Disk, Event, Fault, Local, Node, Partition};
+use crate::terms::faults::Fault;
+use crate::terms::ids::{BrokerId, Node, Partition};
+use crate::terms::{Disk, Event, Local};
 
 /// Whether a search has a budget for this fault. A script has no limit, and names each event itself.
 #[inline]

@@ -8,9 +8,9 @@ use sim_core::{Input, Offer, Op};
 use super::parts::environment;
 use crate::Kafka;
 use crate::config::Config;
-use crate::state::Slot;
-use crate::state::slots::{Part, lanes_of};
-use crate::terms::{BrokerId, ClientId, Event, Lane, Local, Mark, Node, Partition};
+use crate::state::slots::{Part, Slot, lanes_of};
+use crate::terms::ids::{BrokerId, ClientId, Node, Partition};
+use crate::terms::{Event, Lane, Local, Mark};
 
 /// Resets the log of a new replica, and its connections. Returns `None` if the broker cannot host this partition.
 pub(super) fn of_replica(config: &Config, id: BrokerId, partition: Partition) -> Option<Offer<Kafka>> {

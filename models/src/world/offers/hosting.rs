@@ -9,11 +9,12 @@ use crate::config::Config;
 use crate::config::coordination::Stop;
 use crate::hosting::{self, Cost};
 use crate::message::Msg;
-use crate::state::Slot;
 use crate::state::application::Application;
 use crate::state::coordinator::Coordinator;
-use crate::state::slots::guest;
-use crate::terms::{BrokerId, ClientId, Fault, Lane, Local, Mark, Node, Partition, Timer};
+use crate::state::slots::{Slot, guest};
+use crate::terms::faults::Fault;
+use crate::terms::ids::{BrokerId, ClientId, Node, Partition};
+use crate::terms::{Lane, Local, Mark, Timer};
 use crate::world::step::step;
 use crate::{Kafka, Stage, application};
 

@@ -8,9 +8,10 @@ use super::parts::Offers;
 use super::raft_host;
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
-use crate::state::slots::lanes_between;
-use crate::state::{Links, Slot};
-use crate::terms::{BrokerId, Control, Event, Fault, Mark, Node, Silence, Timer};
+use crate::state::slots::{Links, Slot, lanes_between};
+use crate::terms::faults::Fault;
+use crate::terms::ids::{BrokerId, Node};
+use crate::terms::{Control, Event, Mark, Silence, Timer};
 
 /// The links `of_whole_racks` are restored only together.
 pub(super) fn of_links(config: &Config, links: &Links, of_whole_racks: &[(Node, Node)], out: &mut Offers<'_>) {

@@ -6,11 +6,12 @@ use super::parts::Offers;
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::message::Command;
-use crate::state::Slot;
 use crate::state::migration::MigrationStatus;
-use crate::state::slots::lanes_at;
+use crate::state::slots::{Slot, lanes_at};
+use crate::terms::faults::Fault;
+use crate::terms::ids::{ControllerId, Node};
 use crate::terms::migration::{MigrationCommand, Step};
-use crate::terms::{ControllerId, Event, Fault, Lane, Mark, Node};
+use crate::terms::{Event, Lane, Mark};
 
 /// The next planned step and a failover, which the migration counts, and the restarts of the fault budget.
 pub(super) fn of_status(config: &Config, status: &MigrationStatus, out: &mut Offers<'_>) {

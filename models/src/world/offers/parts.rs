@@ -5,11 +5,13 @@ use sim_core::{Action, Input, Offer, Op, SmallVec};
 use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::message::Command;
-use crate::state::Slot;
 use crate::state::host::Host;
 use crate::state::missed_heartbeats::MissedHeartbeats;
+use crate::state::slots::Slot;
+use crate::terms::faults::Fault;
+use crate::terms::ids::Node;
 use crate::terms::tiered::TierTimer;
-use crate::terms::{BatchTimer, Control, Event, Fault, Mark, Node, Timer};
+use crate::terms::{BatchTimer, Control, Event, Mark, Timer};
 
 pub(super) type Offers<'a> = sim_core::Offers<'a, Kafka>;
 

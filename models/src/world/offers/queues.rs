@@ -9,8 +9,10 @@ use crate::Kafka;
 use crate::config::{Config, TimeModel};
 use crate::message::{Msg, Standing};
 use crate::metadata::{BrokerState, DirectoryRecord, Record};
-use crate::state::Slot;
-use crate::terms::{BrokerId, End, Event, Fault, Lane, Local, Mark, Node, Partition};
+use crate::state::slots::Slot;
+use crate::terms::faults::Fault;
+use crate::terms::ids::{BrokerId, Node, Partition};
+use crate::terms::{End, Event, Lane, Local, Mark};
 
 /// Deliveries from a queue, including disconnects and overdue messages, and the faults of its connection.
 #[inline]

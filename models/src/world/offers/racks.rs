@@ -8,8 +8,10 @@ use super::parts::Offers;
 use super::{broker, links, raft_host};
 use crate::Kafka;
 use crate::config::Config;
-use crate::state::Links;
-use crate::terms::{End, Event, Fault, Faults, Node};
+use crate::state::slots::Links;
+use crate::terms::faults::{Fault, Faults};
+use crate::terms::ids::Node;
+use crate::terms::{End, Event};
 
 impl Config {
     /// Returns the name and the members of the rack of a node, if racks can fail.

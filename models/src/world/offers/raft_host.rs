@@ -8,12 +8,13 @@ use crate::config::{Config, TimeModel};
 use crate::consensus::raft::member::{Contact, Following, Role};
 use crate::message::Msg;
 use crate::message::raft::{Msg as RaftMsg, Notice};
-use crate::state::Slot;
 use crate::state::kraft::Controller;
 use crate::state::raft_host::{QuorumController, RaftManager};
-use crate::state::slots::{lanes, outbound};
+use crate::state::slots::{Slot, lanes, outbound};
+use crate::terms::faults::Fault;
+use crate::terms::ids::{BrokerId, ControllerId, Node};
 use crate::terms::members::NodeId;
-use crate::terms::{BrokerId, ControllerId, End, Event, Fault, Lane, Local, Mark, Node, Timer};
+use crate::terms::{End, Event, Lane, Local, Mark, Timer};
 
 /// Elections, and the process of a dedicated controller.
 pub(super) fn of_manager(config: &Config, id: NodeId, manager: &RaftManager, out: &mut Offers<'_>) {

@@ -11,7 +11,8 @@ use crate::library::producer;
 use crate::message::Msg;
 use crate::message::producing::Request;
 use crate::state::sender::{Connection, Sender};
-use crate::terms::{BrokerId, ClientId, Node, Timer};
+use crate::terms::Timer;
+use crate::terms::ids::{BrokerId, ClientId, Node};
 
 pub(super) fn of_timers(config: &Config, me: Node, (own, armed): (&Sender, &[Timer]), out: &mut Offers<'_>) {
     for timer in armed

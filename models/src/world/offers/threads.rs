@@ -6,8 +6,9 @@ use super::hosting;
 use super::parts::{Offers, cost};
 use crate::config::{Config, TimeModel};
 use crate::state::replica::Replica;
+use crate::terms::Timer;
+use crate::terms::ids::{Node, Partition};
 use crate::terms::tiered::TierTimer;
-use crate::terms::{Node, Partition, Timer};
 
 #[inline(never)]
 pub(super) fn of_threads(config: &Config, me: Node, partition: Partition, replica: &Replica, out: &mut Offers<'_>) {

@@ -9,8 +9,10 @@ use crate::config::Config;
 use crate::message::Command;
 use crate::message::upgrade::UpgradeCommand;
 use crate::state::raft_host::RaftManager;
+use crate::terms::faults::Fault;
+use crate::terms::ids::Node;
 use crate::terms::members::NodeId;
-use crate::terms::{End, Fault, Local, Node, Timer};
+use crate::terms::{End, Local, Timer};
 
 /// Offers the commands of the budget that act on a host. They are possible in each state of its process.
 pub(super) fn of_operator(config: &Config, out: &mut Offers<'_>) {

@@ -9,11 +9,12 @@ use crate::control::zookeeper::ensemble;
 use crate::message::Command;
 use crate::message::zk_control::{MetadataReason, UpdateMetadata};
 use crate::message::zookeeper::ZkResponse;
-use crate::state::Slot;
 use crate::state::ensemble::ZkServer;
-use crate::state::slots::lanes;
+use crate::state::slots::{Slot, lanes};
 use crate::state::zookeeper::ZooKeeper;
-use crate::terms::{BrokerId, Control, End, Event, Fault, Lane, Local, Mark, Node, ServerId, Timer};
+use crate::terms::faults::Fault;
+use crate::terms::ids::{BrokerId, Node, ServerId};
+use crate::terms::{Control, End, Event, Lane, Local, Mark, Timer};
 
 /// Actions of an ideal ZooKeeper: session timeouts, server faults, and commands of an operator.
 pub(super) fn of_tree(config: &Config, tree: &ZooKeeper, out: &mut Offers<'_>) {

@@ -4,7 +4,8 @@ use super::unhandled::unexpected;
 use crate::Stage;
 use crate::broker::LifeSide;
 use crate::disks::{self, DiskSide};
-use crate::terms::{BrokerId, Local, Node};
+use crate::terms::Local;
+use crate::terms::ids::{BrokerId, Node};
 
 #[inline(never)]
 pub(super) fn local(me: BrokerId, local: Local, stage: &mut Stage<'_>) {

@@ -10,8 +10,9 @@ use crate::control::zookeeper::ensemble::{ServerSide, SessionSide, server, sessi
 use crate::message::Msg;
 use crate::state::broker::Life;
 use crate::state::ensemble::ZkSession;
-use crate::state::{Slot, Value};
-use crate::terms::{BrokerId, Lane, Local, Node, ServerId};
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::{BrokerId, Node, ServerId};
+use crate::terms::{Lane, Local};
 use crate::{Kafka, Stage};
 
 sim_core::footprint! { Kafka, Slot, Value;

@@ -4,7 +4,7 @@ use sim_core::Input;
 
 use super::unhandled::{Nothing, unexpected};
 use crate::broker::ImageSide;
-use crate::client::{ClientSide, Work};
+use crate::client::ClientSide;
 use crate::config::Config;
 use crate::hosting::leader::{self, PurgatorySide};
 use crate::hosting::unloading::{self, UnloadSide};
@@ -12,8 +12,10 @@ use crate::hosting::{self, CoordinatorSide, offsets};
 use crate::message::Msg;
 use crate::message::coordination::{Call, Marking, Verification};
 use crate::replication::{self, PartitionSide};
-use crate::state::Slot;
-use crate::terms::{BrokerId, Lane, Local, Node, Timer};
+use crate::state::client::Work;
+use crate::state::slots::Slot;
+use crate::terms::ids::{BrokerId, Node};
+use crate::terms::{Lane, Local, Timer};
 use crate::{Kafka, Stage, application};
 
 /// Dispatches an input that only worlds with coordination have. Returns false for all others.

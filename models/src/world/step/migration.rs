@@ -8,10 +8,11 @@ use crate::message::migration::MigrationMsg;
 use crate::message::zookeeper::ZkResponse;
 use crate::message::{Command, Msg};
 use crate::migration::{self, ModeSide, ProcessSide, QuorumSide, TreeSide, broker, quorum, replica, znodes};
-use crate::state::Slot;
 use crate::state::controlled_shutdowns::Read;
+use crate::state::slots::Slot;
+use crate::terms::ids::{BrokerId, ControllerEpoch, Node};
 use crate::terms::migration::{Mode, Step};
-use crate::terms::{BrokerId, ControllerEpoch, Lane, Local, Node, Timer};
+use crate::terms::{Lane, Local, Timer};
 use crate::{Context, Kafka, Stage};
 
 /// Dispatches an input. Returns false if the migration does not change its handler.

@@ -27,10 +27,11 @@ use crate::message::upgrade::{UpgradeCommand, UpgradeMsg};
 use crate::message::zookeeper::ZkResponse;
 use crate::message::{Command, Msg};
 use crate::replication::{self, OrderedSide, PartitionSide, ReplicaSide, StoppingSide};
-use crate::state::Slot;
 use crate::state::client::Sending;
 use crate::state::controlled_shutdowns::Read;
-use crate::terms::{BrokerId, ClientId, Lane, Local, Node, Timer};
+use crate::state::slots::Slot;
+use crate::terms::ids::{BrokerId, ClientId, Node};
+use crate::terms::{Lane, Local, Timer};
 use crate::{Kafka, Stage};
 use groups::{
     between_replicas, from_client, from_controller, of_ensemble, of_quorum, of_zk_controller, to_client, to_controller,

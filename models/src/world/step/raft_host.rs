@@ -12,9 +12,10 @@ use crate::message::raft::Msg as RaftMsg;
 use crate::message::upgrade::UpgradeCommand;
 use crate::message::{Command, Msg};
 use crate::replication::{PartitionSide, on_alter_lane_lost};
-use crate::state::Slot;
+use crate::state::slots::Slot;
+use crate::terms::ids::{BrokerId, Node};
 use crate::terms::members::NodeId;
-use crate::terms::{BrokerId, Lane, Local, Node, Timer};
+use crate::terms::{Lane, Local, Timer};
 use crate::{Context, Stage};
 
 /// Runs a handler for a process's member of the quorum.

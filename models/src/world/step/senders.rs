@@ -3,14 +3,16 @@
 use sim_core::Input;
 
 use crate::broker::{self, ImageSide};
-use crate::client::{ClientSide, Work};
+use crate::client::ClientSide;
 use crate::config::Config;
 use crate::library::producer;
 use crate::message::producing::Request;
 use crate::replication::PartitionSide;
 use crate::replication::connection::{self, ConnectionSide};
-use crate::state::Slot;
-use crate::terms::{BrokerId, ClientId, Node, Timer};
+use crate::state::client::Work;
+use crate::state::slots::Slot;
+use crate::terms::Timer;
+use crate::terms::ids::{BrokerId, ClientId, Node};
 use crate::{Kafka, Stage};
 
 /// Dispatches an input that only worlds with such producers have, except a request. Returns false for all others.

@@ -5,7 +5,8 @@ use sim_core::Input;
 use crate::config::Config;
 use crate::message::{Command, Msg};
 use crate::replication::tiered::{self, TieredSide};
-use crate::terms::{End, Local, Node, Timer};
+use crate::terms::ids::Node;
+use crate::terms::{End, Local, Timer};
 use crate::{Kafka, Stage};
 
 /// Returns false if the input has its usual handler.

@@ -5,8 +5,8 @@ use alloc::vec::Vec;
 use sim_core::Footprint;
 
 use crate::Kafka;
-use crate::state::{Slot, Value};
-use crate::terms::Node;
+use crate::state::slots::{Slot, Value};
+use crate::terms::ids::Node;
 
 /// Empty footprint, for inputs that a node ignores.
 pub(super) struct Nothing;

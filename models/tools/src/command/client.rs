@@ -17,8 +17,7 @@ use std::fmt;
 use super::Words;
 use super::process::{ProcessChange, signal};
 use super::steps::{ConsumerChange, Isolation, Transacting};
-pub use super::tools::values::Properties;
-use super::tools::values::setting;
+use super::tools::values::{Properties, setting};
 use crate::ids::TopicPartition;
 
 /// An action of a producer or a consumer.

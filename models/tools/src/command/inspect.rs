@@ -5,8 +5,8 @@ use super::files::Directory;
 use super::logs::{LogName, LogQuery};
 use super::{Context, Nodes, Words};
 use crate::ids::NodeId;
-use crate::tools::ToolOutput;
 use crate::tools::containers::{Container, ContainerState};
+use crate::tools::output::ToolOutput;
 
 /// A command that only shows something.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,8 +6,9 @@ use std::ops::Range;
 
 use models::config::Config;
 use models::levels::UpdateKind;
+use models::message::Command as Order;
 use models::message::upgrade::UpgradeCommand;
-use models::message::{Command as Order, Election};
+use models::terms::Election;
 use models::terms::ids::Partition;
 use serde_json::{Value, json};
 

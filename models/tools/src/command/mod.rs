@@ -48,18 +48,15 @@ use std::str::FromStr;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use sim_core::Span;
 
+pub use crate::tools::produced::ProduceResult;
 use client::ClientCommand;
+pub use context::{Context, ReadFile};
 use files::Ls;
 use inspect::Inspect;
+pub use names::{Contained, Nodes};
 use process::ProcessCommand;
 use tools::ToolCall;
-
-pub use crate::ids;
-pub use crate::tools::produced::ProduceResult;
-pub use context::{Context, ReadFile};
-pub use names::{Contained, Nodes};
-pub use words::program_name;
-pub use words::{Input, Words};
+pub use words::{Input, Words, program_name};
 use words::{time, usage};
 
 /// A command for a cluster.

@@ -2,12 +2,12 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::terms::actions::Event as Happening;
+use models::terms::Event as Happening;
 use sim_core::Action;
 
-use super::Command;
-use super::lines;
-use super::process::{Process, ProcessChange, ProcessCommand};
+use super::process::{ProcessChange, ProcessCommand};
+use super::{Command, lines};
+use crate::deployment::Process;
 
 impl Command {
     /// Returns the command that causes an action of a trace in a real cluster, if there is one.

@@ -6,18 +6,18 @@
 
 use std::fmt;
 
-use models::levels::{Mode, Program, Release};
+use models::levels::{Program, Release};
+use models::terms::migration::Mode;
 use models::terms::tiered::StoreHealth;
 use sim_core::Span;
 use sim_core::words::joined;
-
-pub use crate::deployment::Process;
 use sim_text::input::time_span::TimeSpan;
 
 use super::disks::{self, DiskCommand};
 use super::file_programs::{self, FileCommand, Operation};
 use super::znodes::ZnodeChange;
 use super::{Context, Nodes, Words};
+use crate::deployment::Process;
 use crate::ids::NodeId;
 
 /// Something that happens to a process.

@@ -1,10 +1,13 @@
 //! The nodes that each admin tool needs, and its output if the controller does not respond.
 
+use models::terms::ids::BrokerId;
+
 use super::tools::features::FeatureVerb;
 use super::tools::nodes::ClusterVerb;
 use super::tools::{Tool, ToolCall};
+use crate::tools::KafkaRelease;
+use crate::tools::output::ToolOutput;
 use crate::tools::topics::{AdminCall, Failure, Timeout, TimeoutPhase, failed};
-use crate::tools::{BrokerId, KafkaRelease, ToolOutput};
 
 const TIMEOUT: &str = "org.apache.kafka.common.errors.TimeoutException";
 

@@ -19,7 +19,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::Serialize;
-use sim_text::input::spelling::listed;
+use sim_core::words::truncated_list;
 
 use crate::tools::configs::on_topics;
 use crate::tools::view::TopicView;
@@ -133,7 +133,7 @@ pub fn first_line<'g>(gaps: impl IntoIterator<Item = &'g Gap>) -> Option<String>
     for gap in gaps {
         by_reason.entry(&gap.reason).or_default().push(&gap.name);
     }
-    let part = |(reason, names): (&&str, &Vec<&str>)| format!("{} ({reason})", listed(names, NAMES_MAX));
+    let part = |(reason, names): (&&str, &Vec<&str>)| format!("{} ({reason})", truncated_list(names, NAMES_MAX));
     let parts: Vec<String> = by_reason.iter().map(part).collect();
     (!parts.is_empty()).then(|| format!("Not modelled, and able to change this answer: {}", parts.join("; ")))
 }

@@ -10,6 +10,4 @@ pub mod lag;
 pub mod pasted;
 mod settings;
 
-pub use assignor::{Assignor, Library};
-pub use models::coordinator::group::assignor;
 pub use settings::{Protocol, Times};

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sim_text::encoding;
 
+use crate::ids::{PartitionIndex, TopicPartition};
 use crate::tools::pasted::{Fault, UnreadLine, is_prompt};
-use crate::tools::{PartitionIndex, TopicPartition};
 
 /// Columns that each table has.
 const NEEDED: [&str; 5] = ["TOPIC", "PARTITION", "CURRENT-OFFSET", "LOG-END-OFFSET", "LAG"];

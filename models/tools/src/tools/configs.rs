@@ -7,17 +7,15 @@ mod names;
 mod tiers;
 mod topics;
 
+use models::terms::ids::BrokerId;
 use sim_core::words::joined;
 
-use crate::ids::BrokerId;
 use crate::tools::output::ToolOutput;
 use crate::tools::release::{KafkaRelease, Release};
 
 pub use cluster::{ClusterConfigs, Move, Settings};
-pub use described::broker_default;
-pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
-pub use names::MESSAGE_FORMAT;
-pub use names::{is_dynamic, is_topic_setting, on_topics, type_number};
+pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym, broker_default};
+pub use names::{MESSAGE_FORMAT, is_dynamic, is_topic_setting, on_topics, type_number};
 pub use tiers::tier_refusal;
 
 /// Selects the settings that `--describe` lists.
@@ -111,8 +109,9 @@ pub fn unknown_broker(edition: KafkaRelease, id: BrokerId, arguments: &str) -> T
 
 #[cfg(test)]
 mod tests {
+    use models::terms::ids::BrokerId;
+
     use super::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Listing, Synonym, alter, describe};
-    use crate::ids::BrokerId;
 
     #[test]
     fn brokers_and_their_defaults_are_named() {

@@ -2,7 +2,7 @@
 
 use sim_core::words::joined;
 
-use super::ToolOutput;
+use super::output::ToolOutput;
 use crate::deployment::Instance;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-pub use super::view::config_order;
+use models::terms::ids::BrokerId;
 use sim_core::words::joined;
 
-use crate::ids::{BrokerId, TopicId};
+use super::view::config_order;
+use crate::ids::TopicId;
 use crate::tools::java_hash::{InitialTable, hash_map_order, string_hash};
 use crate::tools::output::{ToolOutput, comma_list};
 use crate::tools::release::Dialect;

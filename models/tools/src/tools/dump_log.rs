@@ -3,7 +3,7 @@
 use models::replication::segments::{MARKER, Segment, StoredBatch, StoredRecord};
 use models::terms::disks::Damage;
 
-use super::ToolOutput;
+use super::output::ToolOutput;
 
 /// The beginning of the virtual time in milliseconds since 1970. Only its form matters.
 pub const TIME: i64 = 1_600_000_000_000;

@@ -2,12 +2,13 @@
 
 use std::fmt;
 
+use models::rules::ControlPlane;
 use sim_core::words::joined;
 
 use crate::ids::TopicPartition;
 use crate::tools::java_hash::{InitialTable, hash_map_order, topic_partition_hash};
 use crate::tools::output::ToolOutput;
-use crate::tools::release::{ControlPlane, KafkaRelease, Release};
+use crate::tools::release::{KafkaRelease, Release};
 
 /// `--election-type`; displayed as the tool prints it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

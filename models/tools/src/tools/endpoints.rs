@@ -1,7 +1,8 @@
 //! Prints and parses the brokers of `kafka-cluster list-endpoints`.
 
-use super::ToolOutput;
-use crate::ids::BrokerId;
+use models::terms::ids::BrokerId;
+
+use super::output::ToolOutput;
 
 const COLUMNS: [&str; 6] = ["ID", "HOST", "PORT", "RACK", "STATE", "ENDPOINT_TYPE"];
 

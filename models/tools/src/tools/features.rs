@@ -1,9 +1,10 @@
 //! The features of each release: the output of `kafka-features describe`, and the first records of a new metadata log.
 
 use models::levels;
+use models::rules::ControlPlane;
 
 use crate::tools::output::ToolOutput;
-use crate::tools::release::{ControlPlane, KafkaRelease, Release};
+use crate::tools::release::{KafkaRelease, Release};
 
 /// The feature for the format of the metadata.
 pub const METADATA_VERSION: &str = levels::Feature::Metadata.name();

@@ -1,7 +1,7 @@
 //! The output of `ls` for the directories of a broker.
 
-use super::ToolOutput;
 use super::dump_log::TIME;
+use super::output::ToolOutput;
 
 /// A file or a directory.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 
 use super::groups::{GroupState, cells, hashed, table, timed_out};
 use super::java_hash::{InitialTable, hash_map_order, string_hash};
-use super::output::comma_list;
+use super::output::{ToolOutput, comma_list};
 use super::usage::{CONSUMER_GROUPS, misused};
-use super::{KafkaRelease, PartitionIndex, Release, ToolOutput, TopicPartition};
+use super::{KafkaRelease, Release};
+use crate::ids::{PartitionIndex, TopicPartition};
 
 /// The offsets of each group.
 pub type GroupOffsets = BTreeMap<String, BTreeMap<TopicPartition, i64>>;

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::java_hash::{InitialTable, hash_map_order, scala_map_order, string_hash, topic_partition_hash};
-use super::output::comma_list;
-use super::{KafkaRelease, Release, ToolOutput, TopicPartition};
+use super::output::{ToolOutput, comma_list};
+use super::{KafkaRelease, Release};
+use crate::ids::TopicPartition;
 
 /// A group with everything that the tool prints.
 #[derive(Clone, Debug, PartialEq, Eq)]

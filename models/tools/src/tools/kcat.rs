@@ -1,13 +1,13 @@
 //! The output of `kcat`: metadata, records and errors. It follows kcat 1.7, and is not recorded.
 
+use models::terms::ids::BrokerId;
 use serde_json::{Value, json};
 
-use super::ToolOutput;
 use super::endpoints::Endpoint;
-use super::output::comma_list;
+use super::output::{ToolOutput, comma_list};
 use super::produced::ProduceResult;
 use super::view::{PartitionView, TopicView};
-use crate::ids::{BrokerId, TopicPartition};
+use crate::ids::TopicPartition;
 
 const UNKNOWN_TOPIC: &str = "Broker: Unknown topic or partition";
 const NO_LEADER: &str = "Broker: Leader not available";

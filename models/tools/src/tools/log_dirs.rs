@@ -1,10 +1,11 @@
 //! The output of `kafka-log-dirs`, and of moves between log directories. Seen on 3.7.2 and 4.4.0.
 
+use models::terms::ids::BrokerId;
 use serde_json::json;
 
-use super::output::comma_list;
+use super::output::{ToolOutput, comma_list};
 use super::release::{KafkaRelease, Release};
-use super::{BrokerId, ToolOutput, TopicPartition};
+use crate::ids::TopicPartition;
 
 /// A replica with the size of its log in bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]

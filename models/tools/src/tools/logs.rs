@@ -1,6 +1,8 @@
 //! The output of `sim describe --logs`: the logs of all replicas of a partition, one below the other.
 
-use crate::ids::{BrokerId, LeaderEpoch, Offset, TopicPartition};
+use models::terms::ids::BrokerId;
+
+use crate::ids::{LeaderEpoch, Offset, TopicPartition};
 use crate::tools::output::{ToolOutput, comma_list};
 
 /// A partition and the logs of its replicas.
@@ -195,8 +197,10 @@ fn first_difference(leader: &[LogRecord], follower: &[LogRecord]) -> Option<Offs
 
 #[cfg(test)]
 mod tests {
+    use models::terms::ids::BrokerId;
+
     use super::{LogRecord, PartitionLogs, ReplicaLog, Role, logs};
-    use crate::ids::{BrokerId, LeaderEpoch, Offset, TopicPartition};
+    use crate::ids::{LeaderEpoch, Offset, TopicPartition};
 
     fn replica(id: u32, role: Role, values: &[(&str, i32)], high_watermark: i64) -> ReplicaLog {
         let records = values.iter().zip(0..).map(|((value, epoch), offset)| LogRecord {

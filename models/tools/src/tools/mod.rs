@@ -26,7 +26,7 @@ pub(crate) mod produced;
 pub mod quorum;
 pub mod reassign;
 pub mod records;
-pub mod release;
+pub(crate) mod release;
 pub mod storage;
 pub mod topics;
 pub mod transactions;
@@ -34,8 +34,4 @@ pub mod usage;
 pub mod verifiable;
 pub mod view;
 
-pub use release::{ControlPlane, Dialect, KafkaRelease, Release};
-
-pub use crate::ids;
-pub use ids::{BrokerId, DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
-pub use output::ToolOutput;
+pub use release::{Dialect, KafkaRelease, Release};

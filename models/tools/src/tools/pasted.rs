@@ -17,9 +17,9 @@ mod unread;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::terms::ids::BrokerId;
 use sim_text::encoding;
 
-use crate::ids::BrokerId;
 use crate::tools::release::Dialect;
 use crate::tools::view::{MIN_INSYNC_REPLICAS, PartitionView, TopicView};
 use around::damage;

@@ -1,7 +1,7 @@
 //! The output of `kafka-producer-perf-test` and `kafka-consumer-perf-test`. It follows Kafka's source, and is not recorded.
 
-use super::ToolOutput;
 use super::files::calendar_time;
+use super::output::ToolOutput;
 
 /// The sentence about the meaning of the numbers.
 pub const MEANING: &str =

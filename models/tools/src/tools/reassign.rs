@@ -2,9 +2,10 @@
 
 use std::fmt::Write;
 
+use models::terms::ids::BrokerId;
 use sim_core::words::{joined, plural};
 
-use crate::ids::{BrokerId, TopicPartition};
+use crate::ids::TopicPartition;
 use crate::tools::output::{ToolOutput, comma_list};
 use crate::tools::release::{KafkaRelease, Release};
 use crate::tools::view::Reassignment;

@@ -1,8 +1,11 @@
 //! The output of `kafka-delete-records`, as recorded in `segments-combined-3.9`, and of the console tools.
 
-use models::message::Code;
+use models::rules::ControlPlane;
+use models::terms::Code;
 
-use super::{ControlPlane, KafkaRelease, PartitionIndex, Release, ToolOutput, TopicPartition};
+use super::output::ToolOutput;
+use super::{KafkaRelease, Release};
+use crate::ids::{PartitionIndex, TopicPartition};
 use crate::tools::produced::ProduceResult;
 
 /// The result for one partition.

@@ -1,10 +1,8 @@
 //! The Kafka release of a tool, the control plane of its cluster, and the format of its tables.
 
-use models::rules::{FeatureRelease, release_named};
+use models::rules::{ControlPlane, FeatureRelease, release_named};
 
 use crate::tools::java_hash::IsrSet;
-
-pub use models::rules::ControlPlane;
 
 /// Feature releases whose tools were recorded, oldest first. The last one also stands for all later releases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

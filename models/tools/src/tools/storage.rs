@@ -2,11 +2,12 @@
 
 use std::fmt;
 
+use models::rules::ControlPlane;
 use sim_core::words::joined;
 
 use crate::tools::features::{METADATA_VERSION, bootstrap_levels, bootstrap_levels_at, metadata_version_name};
 use crate::tools::output::{ToolOutput, refuse};
-use crate::tools::release::{ControlPlane, KafkaRelease, Release};
+use crate::tools::release::{KafkaRelease, Release};
 
 /// The purpose of a directory. Displayed as `kafka-storage` prints it from 3.9 on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -2,11 +2,13 @@
 
 mod timeout;
 
+use models::rules::ControlPlane;
+
 use crate::tools::output::ToolOutput;
-use crate::tools::release::{ControlPlane, KafkaRelease, Release};
-use timeout::timed_out;
+use crate::tools::release::{KafkaRelease, Release};
+
 pub use timeout::{AdminCall, Timeout, TimeoutPhase, connection_warning};
-use timeout::{EXECUTION, logged};
+use timeout::{EXECUTION, logged, timed_out};
 
 /// Reasons why a command had no effect.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,13 +1,10 @@
 //! The output of `kafka-transactions`, as recorded in `transactions-combined-4.3` and `transactions-failover-combined-4.4`.
 
-pub use models::coordinator::TxnResult;
-
-pub use models::coordinator::txn::TransactionState;
-pub use models::library::transactional::CallResult as Answer;
+use models::coordinator::txn::TransactionState;
 
 use super::java_hash::{InitialTable, bucket, hash_map_order, string_hash, topic_partition_hash};
-use super::output::{refuse, table};
-use super::{ToolOutput, TopicPartition};
+use super::output::{ToolOutput, refuse, table};
+use crate::ids::TopicPartition;
 
 /// A row of `list`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! The table of flags that a tool prints after an error of usage. Kafka: `CommandLineUtils.printUsageAndExit`, with JOpt Simple.
 
-use super::{KafkaRelease, Release, ToolOutput};
+use super::output::ToolOutput;
+use super::{KafkaRelease, Release};
 
 /// The flags of `kafka-consumer-groups`.
 pub const CONSUMER_GROUPS: &str = include_str!("usage/consumer-groups.txt");

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{ToolOutput, TopicPartition};
-use crate::ids::Offset;
+use super::output::ToolOutput;
+use crate::ids::{Offset, TopicPartition};
 use crate::tools::produced::ProduceResult;
 
 /// The events of a verifiable client, a line each. Times are in milliseconds.

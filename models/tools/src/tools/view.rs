@@ -1,6 +1,8 @@
 //! The input of `kafka-topics --describe`: topics as the metadata of one broker shows them.
 
-use crate::ids::{BrokerId, PartitionIndex, TopicId};
+use models::terms::ids::BrokerId;
+
+use crate::ids::{PartitionIndex, TopicId};
 use crate::tools::java_hash::{bucket, string_hash};
 use crate::tools::release::Dialect;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use models::terms::ids::BrokerId;
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Acks, Scenario};
-use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::rules::setting;

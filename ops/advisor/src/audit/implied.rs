@@ -1,8 +1,9 @@
 //! The topics that a cluster does not have yet, and that its settings imply: Kafka's own, and one with the defaults.
 
+use models::config::TRANSACTION_STATE;
 use models::rules::release_named;
 use sim_formats::build::{Refusal, layout};
-use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::internal_topics::GROUP_OFFSETS;
 use sim_formats::scenario::schema::{Scenario, Topic};
 use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 

@@ -1,8 +1,8 @@
 //! Reads the layout of a scenario that exceeds the limits of a simulation.
 
 use sim_formats::build::{Refusal, layout};
+use sim_formats::scenario::ron_options;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_formats::scenario::syntax::ron_options;
 use sim_formats::scenario::validate::{BROKERS_MAX, PARTITIONS_MAX};
 use sim_tools::tools::view::TopicView;
 

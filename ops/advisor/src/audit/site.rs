@@ -7,7 +7,8 @@ use sim_cluster::play::Played;
 use sim_cluster::view::{Seen, View};
 use sim_formats::build::Refusal;
 use sim_formats::scenario::event::{Disk, Event, StopKind};
-use sim_formats::scenario::schema::{Acks, Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Acks, Control, Scenario};
+use sim_tools::ids::NodeId;
 
 use super::faults::FaultKind;
 use super::trial::{Availability, Trial, TrialResult, settle, start, stop, world_at};

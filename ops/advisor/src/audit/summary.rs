@@ -2,9 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim_core::words::plural;
-use sim_text::input::numbers::grouped;
-use sim_text::input::spelling::listed;
+use sim_core::words::{grouped, plural, truncated_list};
 
 use super::faults::FaultKind;
 use super::single::{Failure, FailureDomain, Impact, SingleFailures};
@@ -47,7 +45,7 @@ impl SingleFailures {
         let [has_safe_broker, has_safe_rack] = self.classes().map(|class| self.harmful(class).len() < class.count);
         let list = |noun: &str, ids: &[u32]| {
             let plural = if ids.len() > 1 { "s" } else { "" };
-            format!("{noun}{plural} {}", listed(ids, UNITS_MAX))
+            format!("{noun}{plural} {}", truncated_list(ids, UNITS_MAX))
         };
         let mut sentences = Vec::new();
         if has_safe_rack && !self.control.unplaced_brokers.is_empty() {
@@ -136,7 +134,7 @@ impl SingleFailures {
                 (Impact::Loss, Some(FaultKind::Kill)) => ("a crash", "lose records"),
                 (Impact::Loss, _) => ("a power loss", "lose records"),
             };
-            let units = listed(units.into_iter().map(FailureDomain::id), UNITS_MAX);
+            let units = truncated_list(units.into_iter().map(FailureDomain::id), UNITS_MAX);
             let partitions = self.first_and_others(&Vec::from_iter(partitions));
             sentences.push(format!(
                 "After {how} of one {name} ({units}), {partitions} can {problem}."

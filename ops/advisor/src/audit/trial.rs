@@ -8,18 +8,19 @@ use models::World;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{Offset, Partition, RecordId};
 use models::world::start_state::earlier_record;
-use sim_core::Span;
-
-use sim_cluster::play::{Entry, Played, play_at_worst};
+use sim_cluster::Entry;
+use sim_cluster::play::{Played, play_at_worst};
 use sim_cluster::view::{Seen, View};
+use sim_core::Span;
 use sim_formats::build::Refusal;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::{Disk, Event, StopKind};
-use sim_formats::scenario::schema::{Acks, NodeId, PartitionIndex, Scenario, Topic};
+use sim_formats::scenario::schema::{Acks, Scenario, Topic};
 use sim_formats::scenario::settings::without_short_periods;
 use sim_formats::scenario::start_state::{PartitionStart, StartState};
 use sim_formats::trace::{Run, TraceFile};
 use sim_text::input::time_span::TimeSpan;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use super::condition::Condition;
 use super::faults::{Fault, FaultKind};

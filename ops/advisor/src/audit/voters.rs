@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_tools::ids::NodeId;
 use sim_tools::tools::view::TopicView;
 
 /// A KRaft controller with a vote, or a ZooKeeper server.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use sim_text::input::spelling::listed;
+use sim_core::words::truncated_list;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::import::replicas;
@@ -21,7 +21,7 @@ pub fn warnings(topics: &[TopicView], min_isr: Option<usize>) -> Vec<String> {
     };
     let mut warn = |names: Vec<String>, problem: &str| {
         if !names.is_empty() {
-            warnings.push(format!("{}: {problem}", listed(&names, NAMES_MAX)));
+            warnings.push(format!("{}: {problem}", truncated_list(&names, NAMES_MAX)));
         }
     };
     let required = |topic: &TopicView| min_isr.unwrap_or_else(|| topic.min_insync_replicas());

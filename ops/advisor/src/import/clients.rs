@@ -3,15 +3,16 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use sim_core::words::truncated_list;
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::event::{Event, Isolation};
+use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Acks, Client, Reset, Scenario};
 use sim_formats::scenario::settings::client_setting;
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Document;
 use sim_text::input::properties;
-use sim_text::input::spelling::listed;
 use sim_text::input::time_span::TimeSpan;
+use sim_tools::command::steps::Isolation;
 use sim_tools::coverage::Owner;
 use sim_tools::groups::Protocol;
 
@@ -85,7 +86,7 @@ impl Settings {
             let client = rest.producer(id.unwrap_or_else(|| "producer".to_owned()), first);
             scenario.clients.push(client);
         } else if let Some(group) = group {
-            let names = listed(&topics, NAMES_MAX);
+            let names = truncated_list(&topics, NAMES_MAX);
             assumed.push(format!("the consumer of {} reads {names}", self.name));
             let event = rest.member(id.unwrap_or_else(|| format!("{group}-1")), group, topics);
             scenario.script.extend([event, Event::Settle { label: None, at: None }]);

@@ -1,8 +1,9 @@
 //! The rows of the deployment: the names, ports, listeners and directories of nodes, and the other containers beside them.
 
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_tools::coverage::Gap;
 use sim_tools::deployment::{Address, Instance, Process, Storage};
+use sim_tools::ids::NodeId;
 
 use super::nodes::Node;
 

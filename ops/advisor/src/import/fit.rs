@@ -2,9 +2,10 @@
 //!
 //! Each container and each address in the commands is a clue, and the strongest clue decides. Notes without any clue run on the file.
 
-use sim_formats::scenario::schema::{NodeId, Scenario};
+use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Nodes;
 use sim_tools::deployment::Address;
+use sim_tools::ids::NodeId;
 
 use super::command_words::words_of_commands;
 

@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::rules::NEWEST_WITH_ZOOKEEPER;
+use models::terms::migration::{Mode, Phase, Step};
 use sim_core::words::labelled_list;
-use sim_formats::scenario::migration::{Migration, Mode, Phase, Step};
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::migration::Migration;
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_tools::ids::NodeId;
 
 use super::nodes::Node;
 

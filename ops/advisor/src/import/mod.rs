@@ -42,33 +42,30 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::levels::Mode;
-use models::rules::NEWEST;
-use models::rules::plane;
+use models::rules::{ControlPlane, NEWEST, plane};
+use models::terms::migration::Mode;
+use sim_core::words::truncated_list;
 use sim_formats::preset::{for_control, of_release};
-use sim_formats::recording::TopicPartition;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::Event;
-use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::encoding::plain;
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Document;
-use sim_text::input::spelling::listed;
 use sim_tools::coverage::Gap;
-use sim_tools::tools::release::Dialect;
+use sim_tools::ids::{NodeId, PartitionIndex, TopicPartition};
 use sim_tools::tools::view::TopicView;
-use sim_tools::tools::{ControlPlane, pasted};
-
-use inventory::{Inventory, Readers};
-use limits::NAMES_MAX;
-use nodes::Node;
-use owners::Owners;
+use sim_tools::tools::{Dialect, pasted};
 
 pub use features::DescribedFeatures;
 pub(crate) use features::named_levels;
 pub use fit::Fit;
 pub use inventory::ReadRelativeFile;
+use inventory::{Inventory, Readers};
+use limits::NAMES_MAX;
+use nodes::Node;
 pub(crate) use nodes::{MIGRATION_SETTING, voters};
+use owners::Owners;
 pub use read::Form;
 pub use state::add_unclean_default;
 pub(crate) use state::{down, replicas};
@@ -368,7 +365,10 @@ impl Files {
                 return Control::kraft([first]);
             };
             let ids: Vec<u32> = (first..).take(servers.split(',').count()).collect();
-            assumed.push(format!("ids of the controllers {servers}: {}", listed(&ids, NAMES_MAX)));
+            assumed.push(format!(
+                "ids of the controllers {servers}: {}",
+                truncated_list(&ids, NAMES_MAX)
+            ));
             return Control::kraft(ids);
         }
         if controllers.is_disjoint(brokers) {
@@ -476,7 +476,7 @@ fn other_combined_nodes(nodes: &[(Option<u32>, Node)], assumed: &mut Vec<String>
         .filter(|id| !is_described(id))
         .collect();
     if !others.is_empty() {
-        let ids = listed(&others, NAMES_MAX);
+        let ids = truncated_list(&others, NAMES_MAX);
         assumed.push(format!("brokers and controllers like {}: {ids}", combined.name));
     }
     others

@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::levels::Mode;
+use models::terms::migration::Mode;
+use sim_core::words::truncated_list;
 use sim_formats::preset::INTER_BROKER_PROTOCOL;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::scenario::settings::{self, Unit, node_setting};
 use sim_text::input::diagnostic::Diagnostic;
 use sim_text::input::given::Given;
-use sim_text::input::spelling::listed;
 use sim_tools::coverage::{Class, Owner, has_class};
 use sim_tools::deployment::Instance;
 
@@ -359,7 +359,7 @@ pub(super) fn ids(nodes: &[Node], brokers: &BTreeSet<u32>, assumed: &mut Vec<Str
         (missing, "ids, because `node.id` is missing"),
     ] {
         if !list.is_empty() {
-            assumed.push(format!("{reason}: {}", listed(&list, NAMES_MAX)));
+            assumed.push(format!("{reason}: {}", truncated_list(&list, NAMES_MAX)));
         }
     }
     ids

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use models::rules::release_named;
+use sim_core::words::truncated_list;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_text::input::spelling::listed;
 
 use super::limits::NAMES_MAX;
 use super::nodes::{Node, is_needed};
@@ -180,7 +180,7 @@ impl<'n> Owners<'n> {
         let value = weakest.copied().unwrap_or(first);
         let others: BTreeSet<&str> = values.into_iter().filter(|other| *other != value).collect();
         if !others.is_empty() {
-            let others = listed(&others, NAMES_MAX);
+            let others = truncated_list(&others, NAMES_MAX);
             let mut sentence = format!("{name}={value} on all nodes, though some have {others}");
             if weaker.is_some() {
                 sentence += ". The weakest value counts, so set it alike on all of them";

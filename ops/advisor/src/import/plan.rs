@@ -1,10 +1,9 @@
 //! Plans for `kafka-reassign-partitions`: the file, or the output of `--generate`.
 
-use sim_formats::recording::TopicPartition;
-use sim_formats::scenario::schema::NodeId;
 use sim_text::input::diagnostic::{Diagnostic, Place};
 use sim_text::input::given::Document;
 use sim_tools::command::tools::values::Plan;
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use crate::lines::line_start;
 

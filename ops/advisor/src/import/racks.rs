@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use sim_formats::scenario::schema::{Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Control, Scenario};
+use sim_tools::ids::NodeId;
 
 use super::nodes::Node;
 use super::yaml::Yaml;

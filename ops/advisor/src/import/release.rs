@@ -1,9 +1,8 @@
 //! The Kafka release of a container image, of a setting, or of a version number.
 
-use models::rules::FeatureRelease;
+use models::rules::{ControlPlane, FeatureRelease};
 use sim_formats::preset::preset_of;
 use sim_formats::scenario::settings::{Setting, Unit};
-use sim_tools::tools::ControlPlane;
 
 /// Kafka's feature releases in Confluent Platform. Source: "Supported Versions and Interoperability" of its documentation
 /// (docs.confluent.io/legacy/platform/5.5.15/installation/versions-interoperability.html). Later releases continue the series.

@@ -20,10 +20,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::decisions::reassignment::difference;
-use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
+use models::terms::ids::BrokerId;
+use sim_core::words::truncated_list;
+use sim_formats::scenario::schema::{Control, Scenario, Topic};
 use sim_formats::scenario::start_state::PartitionStart;
-use sim_text::input::spelling::listed;
-use sim_tools::tools::BrokerId;
+use sim_tools::ids::{NodeId, PartitionIndex};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 use super::limits::NAMES_MAX;
@@ -59,7 +60,7 @@ pub(super) fn add(topics: &[TopicView], scenario: &mut Scenario, assumed: &mut V
     assumed.extend(offline.reasons());
     if !stuck.is_empty() {
         scenario.state.stuck_followers = true;
-        let partitions = listed(&stuck, NAMES_MAX);
+        let partitions = truncated_list(&stuck, NAMES_MAX);
         assumed.push(format!(
             "in a timed run, a replica outside the ISR on a running broker does not fetch until its broker restarts or the \
              leader changes: {partitions}"
@@ -172,16 +173,16 @@ impl OfflineBrokers {
         if !self.electable.is_empty() {
             let reason = |(id, partition): (&NodeId, &String)| format!("{id} (it would lead {partition})");
             let brokers: Vec<String> = self.electable.iter().map(reason).collect();
-            reasons.push(format!("down: {}", listed(&brokers, NAMES_MAX)));
+            reasons.push(format!("down: {}", truncated_list(&brokers, NAMES_MAX)));
         }
         if !self.absent.is_empty() {
             reasons.push(format!(
                 "down, because no ISR has them: {}",
-                listed(&self.absent, NAMES_MAX)
+                truncated_list(&self.absent, NAMES_MAX)
             ));
         }
         if !self.refused.is_empty() {
-            let partitions = listed(&self.refused, NAMES_MAX);
+            let partitions = truncated_list(&self.refused, NAMES_MAX);
             reasons.push(format!(
                 "the next event elects a leader, because a replica that may lead runs: {partitions}"
             ));

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use sim_formats::recording::TopicPartition;
-use sim_formats::scenario::schema::{NodeId, Scenario, Topic};
-use sim_text::input::spelling::listed;
+use sim_core::words::truncated_list;
+use sim_formats::scenario::schema::{Scenario, Topic};
+use sim_tools::ids::{NodeId, TopicPartition};
 use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
 use super::commands::add_configs;
@@ -74,7 +74,7 @@ pub(super) fn add(
         let names: Vec<&str> = planned.keys().copied().collect();
         assumed.push(format!(
             "placed as the reassignment says: {}",
-            listed(&names, NAMES_MAX)
+            truncated_list(&names, NAMES_MAX)
         ));
     }
     for (name, rows) in planned {

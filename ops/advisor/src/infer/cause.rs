@@ -1,8 +1,8 @@
 //! An event that can change the table of a cluster.
 
+use sim_core::words::truncated_list;
 use sim_formats::scenario::event::StopKind;
-use sim_formats::scenario::schema::NodeId;
-use sim_text::input::spelling::listed;
+use sim_tools::ids::NodeId;
 
 /// Something that happens between two tables. The cluster settles after it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,9 +24,9 @@ impl Cause {
     pub fn words(&self) -> String {
         let brokers = |ids: &[NodeId]| match ids {
             [one] => format!("broker {one}"),
-            _ => format!("brokers {} at once", listed(ids, usize::MAX)),
+            _ => format!("brokers {} at once", truncated_list(ids, usize::MAX)),
         };
-        let topics = |names: &[String]| listed(names, NAMES_MAX);
+        let topics = |names: &[String]| truncated_list(names, NAMES_MAX);
         match self {
             Cause::Stop(ids, StopKind::Clean) => format!("stop {}", brokers(ids)),
             Cause::Stop(ids, StopKind::Kill) => format!("kill {}", brokers(ids)),

@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::terms::ids::BrokerId;
 use sim_cluster::play::{Options, play};
 use sim_cluster::view::{Seen, View, dialect};
 use sim_formats::build::Refusal;
 use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
-use sim_formats::scenario::schema::{NodeId, PartitionIndex, Scenario};
-use sim_tools::tools::BrokerId;
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::ids::{NodeId, PartitionIndex};
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use super::Cause;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use sim_formats::build::Refusal;
 use sim_formats::scenario::event::StopKind;
-use sim_formats::scenario::schema::NodeId;
+use sim_tools::ids::NodeId;
 
 use super::Cause;
 use super::sample::{Cells, ReachedState, Row, Sample, Tables};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::terms::ids::BrokerId;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::audit::Voters;

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use scenarios::diagnosis::answer::{Harm, Outcome};
+use checker::properties::Harm;
+use scenarios::diagnosis::answer::Outcome;
 use scenarios::diagnosis::judge::Judge;
 use scenarios::diagnosis::survey::Survey;
 use scenarios::diagnosis::within_reach::bugs_within_reach;

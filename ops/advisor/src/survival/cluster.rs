@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_formats::build::{Refusal, layout};
-use sim_formats::scenario::schema::{Acks, Client, Control, NodeId, Scenario};
+use sim_formats::scenario::schema::{Acks, Client, Control, Scenario};
 use sim_formats::workload::{self, ACKS, REPLICATION};
 use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 use crate::audit::condition::{conditions, grouped};

@@ -2,18 +2,20 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use checker::properties::Harm;
 use models::config::TimeModel;
 use models::metadata::Assignment;
 use models::rules::{ReassignmentCompletion, release_named};
 use models::terms::ids::Brokers;
-use scenarios::diagnosis::answer::{Harm, Outcome};
+use scenarios::diagnosis::answer::Outcome;
 use scenarios::diagnosis::judge::Judge;
 use scenarios::diagnosis::survey::{RaceLength, Survey};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::event::AdminCommand;
-use sim_formats::scenario::schema::{Acks, Client, Control, Faults, NodeId, PartitionIndex};
+use sim_formats::scenario::schema::{Acks, Client, Control, Faults};
 use sim_formats::trace::{Run, TraceFile};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_tools::ids::{NodeId, PartitionIndex};
 use sim_tools::tools::reassign::Row as Target;
 
 use super::Cluster;

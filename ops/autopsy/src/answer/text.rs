@@ -7,7 +7,8 @@ use sim_core::words::plural;
 use sim_tools::coverage;
 
 use super::words::some;
-use super::{Answer, Certainty, Restart, Verdict};
+use super::{Answer, Restart, Verdict};
+use crate::offsets::Certainty;
 
 impl Answer {
     /// Returns the answer as text, with at most `most` lines in each part.

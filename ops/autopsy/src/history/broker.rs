@@ -1,7 +1,7 @@
 //! The registration of a broker, and its latest changes.
 
 use models::metadata::{BrokerState, Registration};
-use models::terms::{BrokerEpoch, Directory};
+use models::terms::ids::{BrokerEpoch, Directory};
 
 use crate::bounded::push_latest;
 use crate::record::{DirectoryId, Record, RegisterBrokerRecord};

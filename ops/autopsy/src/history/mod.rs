@@ -17,7 +17,7 @@ use models::rules::{Preset, RulesInForce};
 use models::terms::UncleanElection;
 use models::terms::ids::BrokerId;
 use sim_tools::coverage::{self, Gap, Owner};
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use crate::evidence::Process;
 use crate::file_kind::{FileKind, METADATA};

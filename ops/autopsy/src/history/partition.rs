@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::decisions::zk_election;
 use models::metadata::{Assignment, PartitionState};
 use models::terms::ids::{BrokerId, Brokers};
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use crate::bounded;
 use crate::evidence::{Latest, LoggedState, Replica, Trim};

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::terms::ids::BrokerId;
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use crate::evidence::{Latest, LogTime};
 use crate::time::Time;

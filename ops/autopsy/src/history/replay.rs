@@ -6,7 +6,7 @@ use models::metadata::{BrokerState, PartitionState, Recovery};
 use models::rules::defects::{MIN_ISR, MOVED_ELR, REPLACED_TARGET};
 use models::terms::ids::BrokerId;
 use models::terms::{Choice, UncleanElection};
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use super::{
     Broker, Change, ElectionRisk, EmptyLogCause, Finding, History, Partition, PartitionEntry, Reason, RetentionChange,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::io;
 use std::path::Path;
 
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use super::files::Lines;
 use super::segment::base_offset;

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use models::terms::disks::CheckpointFile;
 use models::terms::ids::BrokerId;
 use sim_tools::command::data_paths::{MARKER_FILE, TOPIC_ID_FILE};
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use super::cluster_ids::ClusterIds;
 use super::files::{self, Input};

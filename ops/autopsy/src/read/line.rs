@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use aho_corasick::{AhoCorasick, MatchKind};
 use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::BrokerId;
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use super::log_event::{Line, LogEvent, LoggedSetting, PartitionName, one, writer};
 use super::process_line::{error, exception, json_error, life, old_life, phase, quorum_state};

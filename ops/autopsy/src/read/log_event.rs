@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use aho_corasick::AhoCorasick;
 use models::metadata::PartitionChange;
 use models::terms::ids::{BrokerId, Brokers};
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use super::words::broker;
 use crate::evidence::{Phase, ProcessEvent, ReplicaEvent, Trim};

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use models::metadata::{PartitionChange, Recovery};
 use models::terms::ids::{BrokerId, Brokers};
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 use super::cluster_ids::ClusterIds;
 use super::failures::Errors;

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use serde_json::{Map, Value};
 use sim_formats::names::error_name;
-use sim_tools::tools::TopicId;
+use sim_tools::ids::TopicId;
 
 macro_rules! definitions {
     ($($name:literal),*) => { [$(include_str!(concat!("../../schemas/", $name, "Record.json"))),*] };

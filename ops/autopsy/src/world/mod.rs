@@ -12,9 +12,10 @@ use models::rules::defects;
 use models::terms::ids::BrokerId;
 use sim_cluster::play::{Options, Played, play};
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::{Control, Expectation, PartitionIndex, Scenario, Topic};
+use sim_formats::scenario::schema::{Control, Expectation, Scenario, Topic};
 use sim_formats::scenario::start_state::PartitionStart;
 use sim_text::input::diagnostic::Diagnostic;
+use sim_tools::ids::PartitionIndex;
 use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
@@ -178,7 +179,7 @@ impl Incident {
     pub fn play(&self) -> Result<(Played, Option<String>), Box<Diagnostic>> {
         let played = play(&self.scenario, &Options::default(), None)?;
         let world = played.world();
-        let reached = models::authority(&world)
+        let reached = models::world::authority(&world)
             .partitions()
             .next()
             .map(|(_, state)| state.clone());

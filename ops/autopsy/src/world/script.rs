@@ -6,8 +6,9 @@ use models::decisions::reassignment::difference;
 use models::metadata::{Assignment, PartitionState};
 use models::terms::ids::BrokerId;
 use sim_formats::scenario::event::{Disk, ElectionKind, Event, StopKind};
-use sim_formats::scenario::schema::{PartitionIndex, Scenario};
+use sim_formats::scenario::schema::Scenario;
 use sim_text::input::time_span::TimeSpan;
+use sim_tools::ids::PartitionIndex;
 
 use crate::history::{Change, ElectionRisk, MIN_ISR, PartitionEntry, Reason, Step, Stop};
 use crate::judge::Input;

@@ -2,18 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use models::message::Acks;
 use models::state::log::FileEntry;
+use models::terms::Acks;
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
+use sim_cluster::Cluster;
 use sim_cluster::state::{controlled, log, log_end};
-use sim_cluster::{Cluster, ProcessChange};
 use sim_core::Span;
 use sim_formats::scenario::schema::{self, Scenario, Topic};
 use sim_shell::Shell;
 use sim_shell::terminal::{Pause, Terminal};
 use sim_tools::command::ProduceResult;
+use sim_tools::command::process::ProcessChange;
 
 use super::disk_files;
 use crate::recorded::Files;
@@ -249,7 +250,7 @@ impl Site {
     /// Runs command lines. Returns their output, as an error if the shell refuses one or one fails.
     pub fn try_line(&mut self, text: &str) -> Result<String, String> {
         let mut printed = String::new();
-        for command in sim_shell::commands(text, false) {
+        for command in sim_shell::notes::commands(text, false) {
             let output = self.shell.run(&command, &mut self.terminal);
             printed.extend(output.lines.iter().map(|line| format!("{line}\n")));
             if !output.is_understood {

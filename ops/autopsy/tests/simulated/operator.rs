@@ -1,6 +1,6 @@
 //! Carries out the printed advice to the letter: its orders to start and to stop brokers, and its command lines.
 
-use sim_cluster::ProcessChange;
+use sim_tools::command::process::ProcessChange;
 
 use super::incident::{Site, TOPICS};
 

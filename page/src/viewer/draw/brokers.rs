@@ -1,7 +1,8 @@
 //! Draws the card of each broker with its role, and the frames around the members of the ISR.
 
-use models::broker::Disk;
+use models::terms::Disk;
 use models::terms::ids::BrokerId;
+use scenarios::lab::Words;
 use sim_explain::steps::{ProcessStage, ReplicaRole};
 
 use super::frame::{Frame, Layer};
@@ -9,7 +10,7 @@ use super::layout::Row;
 use super::shapes::{Font, Items, Rect, Svg, Tone};
 use crate::viewer::disk_captions;
 use crate::viewer::scene::{Broker, Ending};
-use crate::words::{Words, say};
+use crate::words::say;
 
 /// The distance between a card and the frame of the ISR.
 const PADDING: i32 = 6;

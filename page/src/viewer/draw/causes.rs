@@ -2,6 +2,7 @@
 
 use checker::losses::Exclusion;
 use models::terms::ids::BrokerId;
+use scenarios::lab::Words;
 
 use super::frame::Frame;
 use super::layout::Row;
@@ -9,7 +10,7 @@ use super::shapes::{Font, Items, Tone};
 use super::strip::label;
 use crate::viewer::captions;
 use crate::viewer::scene::{Broker, Ending, Position};
-use crate::words::{Words, capitalized, say, subject};
+use crate::words::{capitalized, say, subject};
 
 struct Cause {
     at: Option<Position>,

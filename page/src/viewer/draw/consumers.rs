@@ -1,12 +1,14 @@
 //! Draws a row for each consumer, with its offset in the columns of the logs.
 
 use models::terms::ids::Offset;
+use scenarios::lab::Words;
+use sim_core::words::plural;
 
 use super::control::card;
 use super::frame::Frame;
 use super::shapes::{Font, Items, Rect, Tone};
 use crate::viewer::consumers::{Consumer, GroupOffset};
-use crate::words::{Words, plural, say, verbatim};
+use crate::words::{say, verbatim};
 
 pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let layout = frame.layout;

@@ -1,5 +1,6 @@
 //! Draws the control plane: the controller's state of the partition, ZooKeeper, and the session that runs out next.
 
+use scenarios::lab::Words;
 use sim_core::words::joined;
 use sim_explain::stream::{Timer, TimerKind};
 
@@ -7,7 +8,7 @@ use super::frame::{Frame, Layer};
 use super::layout::Row;
 use super::shapes::{Font, Items, Svg, Tone};
 use crate::viewer::scene::Position;
-use crate::words::{Words, say, verbatim};
+use crate::words::{say, verbatim};
 
 /// A session that has expired stays in the picture for this time, in microseconds.
 const EXPIRED_US: u64 = 100_000;

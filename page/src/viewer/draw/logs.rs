@@ -2,6 +2,7 @@
 
 use checker::losses::CopyLossCause;
 use models::terms::ids::{BrokerId, Offset};
+use scenarios::lab::Words;
 use sim_explain::steps::LeaderState;
 use sim_explain::stream::{Party, Timer, TimerKind};
 
@@ -11,7 +12,7 @@ use super::layout::{BAR_HEIGHT, BARS_MAX};
 use super::shapes::{Font, Items, Rect, Tone};
 use super::tiles::{Fill, content, gap_tile, mark_damage, remote_tile, tile};
 use crate::viewer::scene::{Broker, Hole};
-use crate::words::{Words, brokers, say, verbatim};
+use crate::words::{brokers, say, verbatim};
 
 /// One replica in its row.
 struct Replica<'r> {

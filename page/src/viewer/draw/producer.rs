@@ -1,9 +1,11 @@
 //! Draws the first row: the acknowledgements in the columns of their offsets, and the record that a producer waits for.
 
+use scenarios::lab::Words;
+
 use super::frame::Frame;
 use super::shapes::{Font, Items, Rect, Tone};
 use crate::viewer::scene::Acknowledgement;
-use crate::words::{Words, say, verbatim};
+use crate::words::{say, verbatim};
 
 pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let (layout, row) = (frame.layout, frame.layout.producer);

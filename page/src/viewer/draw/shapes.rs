@@ -2,9 +2,10 @@
 
 use std::fmt::{self, Write};
 
+use scenarios::lab::Words;
+
 use crate::html::escaped;
 use crate::viewer::footage::Hue;
-use crate::words::Words;
 
 /// A colour of `assets/viewer/picture.css`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

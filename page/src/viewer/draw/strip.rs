@@ -1,6 +1,7 @@
 //! Draws the strip of time: one band for the leader, and one for the fate of writes.
 
 use models::terms::ids::{BrokerId, LeaderEpoch};
+use scenarios::lab::Words;
 use sim_explain::stream::availability::Writes;
 
 use super::frame::Frame;
@@ -9,7 +10,7 @@ use super::shapes::{Font, Items, Rect, Svg, Tone};
 use crate::viewer::captions::duration;
 use crate::viewer::footage::Band;
 use crate::viewer::scene::Position;
-use crate::words::{Words, say, verbatim};
+use crate::words::{say, verbatim};
 
 const BAND_HEIGHT: i32 = 18;
 /// The distance from the top of the first band to that of the second one.

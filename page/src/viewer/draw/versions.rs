@@ -1,12 +1,13 @@
 //! Draws the release or the mode of each broker, and the levels or the migration state of the cluster.
 
 use models::terms::migration::Mode;
+use scenarios::lab::Words;
 use sim_explain::stream::Program;
 
 use super::control::{card, named_values};
 use super::frame::Frame;
 use super::shapes::{Font, Items, Rect, Tone};
-use crate::words::{Words, say, verbatim};
+use crate::words::{say, verbatim};
 
 pub fn draw(frame: &Frame<'_>, items: &mut Items) {
     let (layout, values) = (frame.layout, &frame.scene.versions.cluster);

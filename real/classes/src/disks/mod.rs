@@ -10,7 +10,7 @@ use models::fact::{DiskFact, Stored};
 use models::terms::disks::{
     Cut, Damage, DirectoryChange, DirectoryIndex, DiskEffect, DiskEvent, FileFault, IndexEntry, Position, TextFault,
 };
-use models::terms::{Offset, Partition};
+use models::terms::ids::{Offset, Partition};
 
 pub(crate) use order::order;
 

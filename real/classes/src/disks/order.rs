@@ -1,7 +1,7 @@
 //! The orders for events of disks. `FileFaults.java` and `LogDirectories.java` execute them.
 
 use models::terms::disks::{Cut, Damage, DirectoryChange, DiskEvent, FileFault, IndexEntry, Position, TextFault};
-use models::terms::{BrokerId, Offset};
+use models::terms::ids::{BrokerId, Offset};
 use sim_tools::command::data_paths::{EPOCH_FILE, TOPIC_ID_FILE};
 
 /// Returns the order for an event whose position is an offset.

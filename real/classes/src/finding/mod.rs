@@ -5,15 +5,16 @@ mod shrink;
 use std::collections::BTreeSet;
 
 use checker::watch::Violation;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use scenarios::diagnosis::answer::{Cause, NO_EXCEPTION, Outcome, timed};
 use scenarios::diagnosis::known::{self, Known, KnownKind, Signature};
 use scenarios::diagnosis::mark::Mark;
 
 use crate::Error;
+use crate::action::Cost;
 use crate::exceptions::class_of;
 use crate::harness::Harness;
-use crate::run::{Cost, History, Run};
+use crate::run::{History, Run};
 use crate::setup::Setup;
 
 /// A violation or an exception, with the steps that lead to it.

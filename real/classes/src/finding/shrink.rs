@@ -4,7 +4,7 @@ use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeSet;
 
 use checker::shrink::{self, Experiment};
-use models::terms::{BrokerId, Node};
+use models::terms::ids::{BrokerId, Node};
 
 use crate::Error;
 use crate::action::{Action, Api, Batches, Link};

@@ -2,7 +2,8 @@
 
 use models::message::Msg;
 use models::state::slots::Slot;
-use models::terms::{BrokerId, ClientId, Code, Lane, Node, RecordId};
+use models::terms::ids::{BrokerId, ClientId, Node, RecordId};
+use models::terms::{Code, Lane};
 use sim_core::{Arrival, Op};
 
 use super::mapping::Mapping;

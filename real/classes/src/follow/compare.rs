@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use models::metadata::{PartitionState, Recovery};
 use models::state::log::Log;
 use models::state::replica::{Replica as ModelReplica, Role};
-use models::terms::{BrokerEpoch, BrokerId, Brokers, LeaderEpoch, Listed, Offset, Partition, RecordId};
+use models::terms::ids::{BrokerEpoch, BrokerId, Brokers, LeaderEpoch, Listed, Offset, Partition, RecordId};
 use sim_core::words::joined;
 
 use super::model::Model;

@@ -1,7 +1,7 @@
 //! Follows a crash, with the model's choices of what the disk keeps.
 
 use models::state::log::Log;
-use models::terms::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Partition};
 
 use super::mapping::Mapping;
 use super::model::Model;

@@ -3,8 +3,9 @@
 use std::cmp::Ordering;
 
 use models::state::log::Log;
+use models::terms::Timer as ModelTimer;
 use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
-use models::terms::{BrokerId, Partition, Timer as ModelTimer};
+use models::terms::ids::{BrokerId, Partition};
 
 use super::mapping::{FLUSH_TASK, Mapping};
 use super::model::Model;

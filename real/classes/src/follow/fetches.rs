@@ -7,7 +7,8 @@ use models::fact::Fact;
 use models::message::{Fetch, FetchResult, Fetched, Msg};
 use models::state::replica::Role;
 use models::state::slots::Slot;
-use models::terms::{BrokerId, Lane, Node, Partition};
+use models::terms::Lane;
+use models::terms::ids::{BrokerId, Node, Partition};
 use sim_core::{Arrival, Op};
 
 use super::known::{has_other_follower_ends, lacks_offset};

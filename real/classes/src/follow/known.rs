@@ -8,14 +8,12 @@ use std::collections::BTreeSet;
 use models::state::log::Log;
 use models::state::replica::Role;
 use models::terms::disks::{Damage, FileFault, Position};
-use models::terms::{BrokerId, Offset, Partition};
+use models::terms::ids::{BrokerId, Offset, Partition};
 
 use super::compare::{Aspect, Mismatch};
 use super::model::Model;
-use crate::action::Api;
-use crate::action::Link;
-use crate::cluster::Leadership;
-use crate::cluster::{Cluster, Stage};
+use crate::action::{Api, Link};
+use crate::cluster::{Cluster, Leadership, Stage};
 
 /// Paragraphs of three lines: a name, the cause, and whether it can hide a loss.
 const DESCRIPTIONS: &str = include_str!("known.txt");

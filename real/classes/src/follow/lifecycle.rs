@@ -6,14 +6,14 @@ use models::message::{Msg, RequestedState};
 use models::metadata::BrokerState;
 use models::state::broker::Stage as ModelStage;
 use models::state::replica::{FetchState, Role};
-use models::terms::{BrokerEpoch, BrokerId, Lane, Node};
+use models::terms::Lane;
+use models::terms::ids::{BrokerEpoch, BrokerId, Node};
 use sim_core::Arrival;
 
 use super::disks::offline_replicas;
 use super::mapping::{Mapping, ROUNDS_MAX};
 use super::{Bridge, Cause};
-use crate::action::Link;
-use crate::action::{Action, Api, Batches, Timer};
+use crate::action::{Action, Api, Batches, Link, Timer};
 use crate::cluster::{Call, CallStage, PendingId, Session, Stage};
 
 impl Mapping<'_, '_> {

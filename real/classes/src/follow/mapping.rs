@@ -6,7 +6,8 @@ use models::Kafka;
 use models::message::{Command, Msg, Standing};
 use models::state::slots::Slot;
 use models::terms::disks::{DirectoryChange, LogCommand};
-use models::terms::{BrokerEpoch, BrokerId, Event, Lane, Node, Partition, RecordId, Timer, TopicIndex, TopicSettings};
+use models::terms::ids::{BrokerEpoch, BrokerId, Node, Partition, RecordId, TopicIndex};
+use models::terms::{Event, Lane, Timer, TopicSettings};
 use sim_core::{Action as ModelAction, Arrival, Op};
 
 use super::Bridge;

@@ -7,8 +7,10 @@ use models::state::broker::Life;
 use models::state::log::Log;
 use models::state::replica::{Leading, Replica, Role};
 use models::state::slots::{Slot, Value};
-use models::terms::{BrokerId, ClientId, Lane, Node, Partition};
-use models::{Kafka, World, authority};
+use models::terms::Lane;
+use models::terms::ids::{BrokerId, ClientId, Node, Partition};
+use models::world::authority;
+use models::{Kafka, World};
 use sim_core::{Action, Queue};
 
 /// A state of the model.

@@ -4,14 +4,14 @@ use models::message::{AlterPartition, Altered, Msg};
 use models::metadata::{PartitionState, Recovery};
 use models::state::log::Log;
 use models::state::replica::Leading;
-use models::terms::{BrokerId, Lane, Node, Partition};
+use models::terms::Lane;
+use models::terms::ids::{BrokerId, Node, Partition};
 use sim_core::Arrival;
 
 use super::compare::{normalised, sorted};
 use super::mapping::{Mapping, ROUNDS_MAX};
 use super::{Bridge, Cause};
-use crate::action::Link;
-use crate::action::{Action, Api};
+use crate::action::{Action, Api, Link};
 use crate::cluster::{Call, CallStage, Follower, PartitionFields, PendingId, Replica};
 
 impl Mapping<'_, '_> {

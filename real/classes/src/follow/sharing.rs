@@ -8,7 +8,8 @@ use models::message::Msg;
 use models::metadata::{DirectoryRecord, Record};
 use models::state::slots::Slot;
 use models::terms::choices::OLD_CHECKPOINT;
-use models::terms::{BrokerId, Event, Lane, Node, Partition, Timer};
+use models::terms::ids::{BrokerId, Node, Partition};
+use models::terms::{Event, Lane, Timer};
 use sim_core::{Action, Chooser, Recorded};
 
 use super::crashes::checkpoints;
@@ -16,8 +17,7 @@ use super::disks::offline_replicas;
 use super::driver::Driver;
 use super::mapping::Memory;
 use super::model::Model;
-use crate::action::Api;
-use crate::action::Link;
+use crate::action::{Api, Link};
 
 /// Answers the choices of a crash as they were recorded, but gives each checkpoint the answer of the first one.
 pub(super) struct OneCheckpoint<'r> {

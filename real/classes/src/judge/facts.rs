@@ -7,10 +7,8 @@ use models::fact::{Fact, Limit, Moved, Stored};
 use models::message::Command;
 use models::metadata::PartitionState;
 use models::state::ledger::Ledger;
-use models::terms::{
-    Acks, BrokerEpoch, BrokerId, Brokers, Choice, Election, LeaderEpoch, Node, Offset, Partition, TopicId,
-    UncleanElection,
-};
+use models::terms::ids::{BrokerEpoch, BrokerId, Brokers, LeaderEpoch, Node, Offset, Partition, TopicId};
+use models::terms::{Acks, Choice, Election, UncleanElection};
 
 use crate::action::{Action, Api, Timer};
 use crate::clients::Client;

@@ -3,15 +3,15 @@
 use std::ops::Range;
 
 use models::World;
-use models::broker::{Life, Stage as LifeStage};
-use models::client::{Sending, Work};
 use models::fact::Stored;
 use models::metadata::{DirectoryRecord, Record, Recovery, Registration};
-use models::replication::{Following, Leading, Proposal, Replica, Role};
-use models::state::log::{Batch, Log};
-use models::state::replica::Peer;
+use models::state::broker::{Life, Stage as LifeStage};
+use models::state::client::{Sending, Work};
+use models::state::log::Log;
+use models::state::replica::{Following, Leading, Peer, Proposal, Replica, Role};
 use models::state::slots::{Links, Slot, Value};
-use models::terms::{BrokerEpoch, BrokerId, ClientId, Directory, Offset, Partition};
+use models::terms::Batch;
+use models::terms::ids::{BrokerEpoch, BrokerId, ClientId, Directory, Offset, Partition};
 
 use super::Changes;
 use crate::clients::Client;
@@ -56,7 +56,7 @@ pub(super) fn complete(world: &mut World<'_>, cluster: &Cluster, clients: &[Clie
             failures: 0,
             error: None,
         });
-        let mirrored = models::client::Client {
+        let mirrored = models::state::client::Client {
             work: Work::Producer { left: 0, sending },
             ..Default::default()
         };

@@ -12,13 +12,12 @@ use models::World;
 use models::fact::Fact;
 use models::state::ledger::Ledger;
 use models::state::slots::{Slot, Value};
-use models::terms::Node;
+use models::terms::ids::Node;
 use sim_core::Op;
 
 use crate::clients::Client;
 use crate::cluster::Cluster;
 use crate::setup::Setup;
-
 pub(crate) use facts::{Changes, Facts, Thread};
 pub(crate) use mirror::describe;
 

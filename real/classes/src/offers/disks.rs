@@ -4,7 +4,8 @@ use models::terms::disks::{
     BackupId, CheckpointFile, Cut, Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry, Position,
     TextFault,
 };
-use models::terms::{BrokerId, Fault};
+use models::terms::faults::Fault;
+use models::terms::ids::BrokerId;
 use sim_steps::disks::{budget_of_file, needs_stopped_broker};
 
 use crate::action::{Action, Cost};

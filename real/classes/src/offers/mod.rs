@@ -3,8 +3,10 @@
 mod disks;
 
 use models::message::Command;
+use models::terms::UncleanElection;
 use models::terms::disks::{DirectoryIndex, LogCommand};
-use models::terms::{BrokerId, ClientId, Fault, Node, Partition, UncleanElection};
+use models::terms::faults::Fault;
+use models::terms::ids::{BrokerId, ClientId, Node, Partition};
 
 use crate::action::{Action, Api, Batches, ControllerTask, Cost, Link, Timer};
 use crate::cluster::{Broker, Call, Cluster, Race, Session, Stage};

@@ -1,6 +1,7 @@
 //! Makes an answer of the findings of a search.
 
-use scenarios::diagnosis::answer::{self, Answer, Doubt, Expected, Extent, Harm, Origin, Violation};
+use checker::properties::Harm;
+use scenarios::diagnosis::answer::{self, Answer, Doubt, Expected, Extent, Origin, Violation};
 use scenarios::diagnosis::case::property_names;
 use scenarios::diagnosis::witnesses::required_witnesses;
 use sim_core::words::counted;

@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use models::config::Config;
-use models::terms::{BrokerId, Fault, Node, Partition};
+use models::terms::faults::Fault;
+use models::terms::ids::{BrokerId, Node, Partition};
 use serde::{Deserialize, Serialize};
 
 use crate::action::Action;

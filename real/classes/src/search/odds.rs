@@ -2,7 +2,7 @@
 
 use models::message::Command;
 use models::terms::disks::DiskEvent;
-use models::terms::{BrokerId, Node};
+use models::terms::ids::{BrokerId, Node};
 
 use crate::action::{Action, Api, Link};
 use crate::cluster::{Call, Cluster};

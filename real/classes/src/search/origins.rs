@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use models::terms::{BrokerId, ClientId};
+use models::terms::ids::{BrokerId, ClientId};
 use sim_core::Stream;
 
 use super::archive::{Archive, Prefix};

@@ -8,10 +8,10 @@ use models::message::Command;
 use scenarios::diagnosis::known::Known;
 
 use crate::Error;
-use crate::action::{Action, Setting};
+use crate::action::{Action, Cost, Setting};
 use crate::finding::Finding;
 use crate::harness::Harness;
-use crate::run::{Cost, History};
+use crate::run::History;
 
 /// The extent of a search.
 #[derive(Clone, Debug, Default)]

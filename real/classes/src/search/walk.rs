@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use models::message::Command;
-use models::terms::{BrokerId, Node};
+use models::terms::ids::{BrokerId, Node};
 use sim_core::Stream;
 
 use super::odds;

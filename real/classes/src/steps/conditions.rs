@@ -1,7 +1,8 @@
 //! Decides whether a state of Kafka's classes fits a condition, a step an effect, and a message the details that a line gives it.
 
 use models::fact::{Fact, Stored};
-use models::terms::{BrokerId, Choice, Node, RecordId};
+use models::terms::Choice;
+use models::terms::ids::{BrokerId, Node, RecordId};
 use sim_explain::stream::{Field, History, View};
 use sim_steps::pattern::{self, ANY_RECORD, ClassesEvent, Condition, Event, MessagePattern, Who};
 use sim_steps::{Situation, is_same_set};

@@ -2,7 +2,7 @@
 
 use models::config::Config;
 use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
-use models::terms::{BrokerId, Node, Partition};
+use models::terms::ids::{BrokerId, Node, Partition};
 use scenarios::diagnosis::case::property_names;
 use sim_formats::build::commands;
 use sim_steps::Steps;

@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use models::terms::Node;
+use models::terms::ids::Node;
+use scenarios::diagnosis::attribution::identify;
 use scenarios::diagnosis::case::Case;
 use scenarios::diagnosis::known::{self, Known};
 use sim_formats::scenario::changes::changed;
@@ -81,7 +82,7 @@ pub fn ask_model(run: &ObservedRun) -> Option<InModel> {
             .and_then(|built| built.violation_of(&played.trace.decisions()));
         let scenario = played.trace.scenario.clone();
         return Some(InModel::Found(
-            found.and_then(|found| known::identify(&Case { scenario, found })),
+            found.and_then(|found| identify(&Case { scenario, found })),
         ));
     };
     let line = &steps.lines[obstacle.line].text;

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use checker::watch::Violation;
 use models::config::ClientKind;
-use models::terms::ClientId;
+use models::terms::ids::ClientId;
 use scenarios::diagnosis::answer::STEP_ENDS;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::{Expectation, Scenario};

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::{ClientKind, Config};
-use models::message::Lane;
-use models::terms::{Acks, BrokerId, ClientId, Node, Offset, Partition, RecordId};
+use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition, RecordId};
+use models::terms::{Acks, Lane};
 use sim_explain::stream::{Cause, Fact, Field, Message, MessageId, Party, Step};
 
 use crate::action::{Action, Api, Link};

@@ -6,8 +6,8 @@ use checker::losses::{LostCopy, Reason};
 use models::Kafka;
 use models::fact::Fact as Judged;
 use models::state::slots::Slot;
-use models::terms::actions::{Event as Fault, Timer as ModelTimer};
-use models::terms::{Node, Partition, RecordId, Thread};
+use models::terms::ids::{Node, Partition, RecordId};
+use models::terms::{Event as Fault, Thread, Timer as ModelTimer};
 use sim_core::{Action as ModelAction, Op, Scratch};
 use sim_explain::stream::{Cause, Fact, Party, Recorder, Selection, Step, Stream};
 

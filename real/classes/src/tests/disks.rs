@@ -2,7 +2,8 @@
 
 use models::fact::Fact;
 use models::terms::disks::{Damage, DirectoryChange, DirectoryIndex, DiskEffect, DiskEvent, FileFault, Position};
-use models::terms::{Fault, Offset};
+use models::terms::faults::Fault;
+use models::terms::ids::Offset;
 
 use super::{ONE, P, TWO, after_with};
 use crate::action::{Action, Batches, Cost, Timer};

@@ -7,14 +7,16 @@ mod steps;
 use std::collections::VecDeque;
 
 use models::message::Command;
-use models::terms::{BrokerId, ClientId, Election, Fault, Node, Partition};
+use models::terms::Election;
+use models::terms::faults::Fault;
+use models::terms::ids::{BrokerId, ClientId, Node, Partition};
 use sim_core::{Purpose, Stream};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
 
-use crate::action::{Action, Api, Link, Timer};
+use crate::action::{Action, Api, Cost, Link, Timer};
 use crate::harness::{Harness, Jvm};
-use crate::run::{Cost, Run};
+use crate::run::Run;
 use crate::setup::Setup;
 use crate::{Error, event};
 

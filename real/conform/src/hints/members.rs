@@ -1,15 +1,17 @@
 //! The order of the random member ids of a group. It decides the ties of the coordinator's assignors, and of the sticky ones.
 
-use crate::joining::joining;
 use std::collections::{BTreeMap, VecDeque};
 
 use models::coordinator::group::Release;
-use models::coordinator::group::assignor::Subscriber;
+use models::coordinator::group::assignor::{Assignor, Library, Subscriber};
 use models::coordinator::{PartitionCounts, Partitions, TopicPartition};
-use sim_cluster::applications::{ConsumerChange, ConsumerSettings};
+use sim_cluster::applications::ConsumerSettings;
 use sim_formats::recording::{Content, Disk, Recording};
 use sim_tools::command::client::ClientCommand;
-use sim_tools::groups::{Assignor, Library, Protocol};
+use sim_tools::command::steps::ConsumerChange;
+use sim_tools::groups::Protocol;
+
+use crate::joining::joining;
 
 /// The places of the ids of each client among all ids of its group, by group and client. A client has one id for each start.
 pub(super) type Ranks = BTreeMap<(String, String), VecDeque<u32>>;

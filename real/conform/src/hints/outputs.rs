@@ -1,7 +1,8 @@
 //! Reads the random choices of a tool from its recorded output.
 
-use sim_formats::recording::{Exit, NodeId, Offset, ToolRun, TopicPartition};
+use sim_formats::recording::{Exit, ToolRun};
 use sim_tools::command::tools::values::Plan;
+use sim_tools::ids::{NodeId, Offset, TopicPartition};
 use sim_tools::tools::reassign::Row as Target;
 
 use crate::cells::Row;

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use sim_core::Span;
-use sim_formats::recording::{Block, Content, NodeId};
+use sim_formats::recording::{Block, Content};
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::process::{ProcessChange, ProcessCommand};
+use sim_tools::ids::NodeId;
 
 use crate::cells::node_of;
 

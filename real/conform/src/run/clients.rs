@@ -1,12 +1,12 @@
 //! Runs the commands of the clients of a recording, and compares their results.
 
+use models::library::transactional::CallResult;
 use sim_cluster::{NotModelled, Reply, SentRecords};
 use sim_core::Span;
 use sim_formats::recording::{Block, ClientRun, Part, shorten};
-use sim_formats::scenario::event::Transacting;
 use sim_tools::command::client::ClientCommand;
+use sim_tools::command::steps::Transacting;
 use sim_tools::command::{Command, ProduceResult};
-use sim_tools::tools::transactions::Answer;
 
 use super::{Awaited, CLIENT_PATIENCE, Run};
 use crate::joining::joining;
@@ -73,7 +73,7 @@ impl<'a> Run<'a, '_, '_> {
         let (client, answer) = match action {
             ClientCommand::Begin(client) => (client, self.cluster.begin_transaction(client)),
             ClientCommand::Transact(client, does, set) => match (self.cluster.transact(client, does, set)?, does) {
-                (answer, Transacting::Init { .. }) if answer != Answer::InvalidTimeout => return Ok(Vec::new()),
+                (answer, Transacting::Init { .. }) if answer != CallResult::InvalidTimeout => return Ok(Vec::new()),
                 (answer, _) => (client, answer),
             },
             _ => return self.consumed(command, action),

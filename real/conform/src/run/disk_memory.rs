@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{Offset, Partition};
 use sim_cluster::Ticket;
-use sim_formats::recording::{NodeId, TopicPartition};
+use sim_tools::ids::{NodeId, TopicPartition};
 
 /// What a run remembers for the later lines about disks.
 #[derive(Default)]

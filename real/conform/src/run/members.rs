@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use sim_cluster::applications::ConsumerChange;
-use sim_formats::recording::{Block, Content, Disk, Observed, Recording, TopicPartition};
+use sim_formats::recording::{Block, Content, Disk, Observed, Recording};
+use sim_tools::command::steps::ConsumerChange;
+use sim_tools::ids::TopicPartition;
 
 use super::Run;
 use crate::cells::Row;

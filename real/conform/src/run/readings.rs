@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_cluster::NotModelled;
-use sim_formats::recording::{Block, Content, Disk, NodeId, PartitionState, Process, TopicPartition};
+use sim_formats::recording::{Block, Content, Disk, PartitionState};
+use sim_tools::deployment::Process;
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use super::Run;
 use crate::cells::{Kind, Row};

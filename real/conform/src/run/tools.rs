@@ -2,7 +2,8 @@
 
 use sim_cluster::{NotModelled, Reply};
 use sim_formats::preset::edition;
-use sim_formats::recording::{Block, NodeId, ToolRun};
+use sim_formats::recording::{Block, ToolRun};
+use sim_tools::ids::NodeId;
 use sim_tools::tools::storage::AlreadyFormatted;
 
 use super::{Awaited, Run};

@@ -7,11 +7,12 @@ use models::terms::ids::{Partition, TopicIndex};
 use sim_cluster::NotModelled;
 use sim_formats::build::{ClusterSetup, MIN_ISR};
 use sim_formats::names;
-use sim_formats::recording::{ClientRun, Content, Disk, Head, Recording, TopicPartition};
+use sim_formats::recording::{ClientRun, Content, Disk, Head, Recording};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::tools::Tool;
+use sim_tools::ids::TopicPartition;
 
 use super::configuration::{built, scenario};
 use crate::disk_rows::has_disk_lines;

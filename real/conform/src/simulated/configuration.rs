@@ -6,11 +6,12 @@ use models::rules::{Features, Switch, Truncation};
 use sim_cluster::NotModelled;
 use sim_formats::build::{ClusterSetup, build_session};
 use sim_formats::preset::{DisabledRule, INTER_BROKER_PROTOCOL, Preset};
-use sim_formats::recording::{Content, Head, Mode, NodeId, Recording};
+use sim_formats::recording::{Content, Head, Mode, Recording};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::migration::Migration;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_formats::scenario::settings::{Support, node_setting};
+use sim_tools::ids::NodeId;
 use sim_tools::tools::configs::MESSAGE_FORMAT;
 
 use crate::request;

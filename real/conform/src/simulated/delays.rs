@@ -5,23 +5,22 @@
 
 use std::collections::BTreeMap;
 
-use models::broker::Stage;
-use models::consensus::net::NodeId as Member;
 use models::consensus::raft::member::Role as RaftRole;
 use models::consensus::raft::rules::PreVote;
-use models::control::kraft::Controller;
-use models::control::zookeeper::{Request, Write};
-use models::message::{Lane, Msg, RequestedState};
+use models::message::zookeeper::{Request, Write};
+use models::message::{Msg, RequestedState};
 use models::metadata::{BrokerState, LogRecord};
-use models::replication::{Leading, Role};
+use models::state::broker::Stage;
+use models::state::kraft::Controller;
+use models::state::replica::{Leading, Role};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, ControllerEpoch, ControllerId, Node, Partition};
+use models::terms::members::NodeId as Member;
+use models::terms::{Lane, Timer};
 use models::{Kafka, World};
-use sim_cluster::state::{is_working, life, links, next_message, replica, tree};
-use sim_cluster::view::log;
+use sim_cluster::state::{is_working, life, links, log, next_message, replica, tree};
 use sim_core::{Action, Instant, Span, Timed};
-use sim_formats::recording::{LeaderEpoch, NodeId};
+use sim_tools::ids::{LeaderEpoch, NodeId};
 
 use super::build::Blueprint;
 use super::state_change::shown;

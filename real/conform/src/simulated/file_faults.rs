@@ -1,6 +1,6 @@
 //! Converts the changes of files and directories in a recording to events of the model.
 
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::disks::{
     BackupId, CheckpointFile, Damage, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, IndexEntry, LogCommand,
     Position, TextFault,
@@ -10,8 +10,9 @@ use sim_cluster::NotModelled;
 use sim_cluster::state::replica_log;
 use sim_core::Span;
 use sim_formats::preset::edition;
-use sim_formats::recording::{FileChange, NodeId, NodePath};
-use sim_tools::tools::ToolOutput;
+use sim_formats::recording::{FileChange, NodePath};
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::storage::{self, AlreadyFormatted, DirectoryKind, DirectoryState, LogDirectory};
 
 use super::RecordedCluster;

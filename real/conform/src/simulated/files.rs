@@ -2,17 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use models::message::Code;
+use models::coordinator::group::assignor::Library;
 use models::replication::Reader;
 use models::state::directories::{Condition, LogDirectories, LogDirectory};
 use models::state::log::{FileEntry, Log, SegmentFile};
 use models::state::replica::Role;
+use models::terms::Code;
 use models::terms::disks::{Damage, DirectoryIndex};
 use models::terms::ids::{Offset, Partition, RecordId};
 use sim_cluster::NotModelled;
 use sim_cluster::state::{controlled, is_working, life, replica, replica_log};
-use sim_formats::recording::{Folder, FolderKind, NodeId, NumberedRecord, SegmentListing, TopicPartition};
-use sim_tools::groups::Library;
+use sim_formats::recording::{Folder, FolderKind, NumberedRecord, SegmentListing};
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use super::RecordedCluster;
 

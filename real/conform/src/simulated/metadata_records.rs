@@ -3,7 +3,8 @@
 use models::metadata::{BrokerState, LogRecord, PartitionChange, PartitionState, Recovery};
 use models::terms::ids::BrokerId;
 use serde_json::{Value, json};
-use sim_formats::recording::{Fields, MetadataRecord, Offset};
+use sim_formats::recording::{Fields, MetadataRecord};
+use sim_tools::ids::Offset;
 use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::features::bootstrap_levels;
 

@@ -2,14 +2,15 @@
 
 use std::cmp::Reverse;
 
-use models::client::Work;
+use models::World;
 use models::library::producer::DRAW;
+use models::state::client::Work;
 use models::terms::choices::{METADATA_BROKER, UNFLUSHED_BATCHES_LOST};
 use models::terms::ids::{ClientId, Partition};
-use models::{World, authority};
+use models::world::authority;
 use sim_cluster::state::{client_state, image, is_working};
 use sim_core::Chooser;
-use sim_formats::recording::NodeId;
+use sim_tools::ids::NodeId;
 
 use super::build::Blueprint;
 use super::delays::Moment;

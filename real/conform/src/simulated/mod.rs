@@ -21,17 +21,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Deref, DerefMut};
 
 use models::library::producer::DRAW;
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::ids::{BrokerId, ClientId, Node, RecordId};
-use models::world::clock;
-use models::{Kafka, World, latency};
+use models::world::{clock, latency};
+use models::{Kafka, World};
 use sim_cluster::{Admit, Choices, Cluster, ClusterSettings, Goal, NotModelled, Observer, SettingsWait, Timeouts};
 use sim_core::{Action, Instant, Offer, Op, Span, Timed};
 use sim_formats::build::ClusterSetup;
 use sim_formats::preset::edition;
-use sim_formats::recording::{NodeId, Process};
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Scenario;
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
 use sim_tools::tools::configs::ClusterConfigs;
 
 use self::delays::{Delays, Moment};
@@ -252,7 +253,7 @@ impl<'b> Observer<'b> for RecordingGuide {
 }
 
 /// Returns the log directory of a broker, as recordings shorten it.
-fn folder(id: sim_tools::tools::BrokerId) -> String {
+fn folder(id: models::terms::ids::BrokerId) -> String {
     format!("n{id}/data")
 }
 

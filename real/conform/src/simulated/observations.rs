@@ -2,18 +2,21 @@
 
 use std::collections::BTreeMap;
 
-use models::consensus::raft::log::Content;
 use models::fact::Fact;
-use models::levels::{Feature, Mode};
+use models::levels::Feature;
+use models::message::raft::Content;
 use models::metadata::{LogRecord, PartitionState, UpgradeFact, UpgradeRecord};
+use models::rules::ControlPlane;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Node, Partition};
+use models::terms::migration::Mode;
 use models::world::migration::MigrationView;
 use models::{Kafka, World};
 use sim_core::{Span, Timed};
 use sim_formats::build::MIN_ISR;
-use sim_formats::recording::{MetadataRecord, NodeId, Offset, TopicPartition};
-use sim_tools::tools::{ControlPlane, KafkaRelease};
+use sim_formats::recording::MetadataRecord;
+use sim_tools::ids::{NodeId, Offset, TopicPartition};
+use sim_tools::tools::KafkaRelease;
 
 use super::build::Blueprint;
 use super::delays::Delays;

@@ -5,14 +5,14 @@ use models::decisions::placement::{cached, shifted, striped};
 use models::terms::ids::{BrokerId, Brokers};
 use models::{Kafka, World};
 use sim_cluster::NotModelled;
-use sim_cluster::view::controlled;
+use sim_cluster::state::controlled;
 use sim_core::{Shared, Timed};
 use sim_formats::names;
-use sim_formats::recording::NodeId;
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::schema::Topic;
 use sim_formats::scenario::validate::PARTITIONS_MAX;
-use sim_tools::tools::release::{KafkaRelease, Release};
+use sim_tools::ids::NodeId;
+use sim_tools::tools::{KafkaRelease, Release};
 
 use super::{Blueprint, RecordedCluster, RecordingGuide};
 
@@ -21,7 +21,7 @@ impl RecordedCluster<'_, '_> {
     pub(crate) fn placement(&mut self, topic: &str) -> Result<Vec<Vec<NodeId>>, NotModelled> {
         let hint = self.guide_mut().delays.hints.placement(topic);
         let recorded = hint.ok_or_else(|| NotModelled(format!("the size of {topic} is not recorded")))?;
-        let cluster = models::authority(self.world());
+        let cluster = models::world::authority(self.world());
         let registered = cluster.brokers().iter().map(|(id, _)| *id);
         let brokers: Vec<BrokerId> = registered.filter(|id| cluster.is_active(*id)).collect();
         let copies = recorded.first().map_or(0, Vec::len);

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 
 use models::World;
-use models::consensus::net::{Epoch, NodeId as Member};
-use models::control::kraft::quorum::roster::Voters;
+use models::config::roster::Voters;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{ControllerId, Offset};
+use models::terms::members::{Epoch, NodeId as Member};
 use serde_json::{Value as Json, json};
-use sim_formats::recording::{Fields, NodeId};
-use sim_tools::tools::DirectoryId;
+use sim_formats::recording::Fields;
+use sim_tools::ids::{DirectoryId, NodeId};
 
 use super::build::Blueprint;
 

@@ -6,9 +6,9 @@ use models::terms::ids::Partition;
 use sim_cluster::NotModelled;
 use sim_cluster::state::replica_log;
 use sim_core::Span;
-use sim_formats::recording::{
-    Batch, EpochEntry, Fields, LeaderEpoch, MetadataRecord, NodeId, Offset, Process, TopicPartition,
-};
+use sim_formats::recording::{Batch, EpochEntry, Fields, MetadataRecord};
+use sim_tools::deployment::Process;
+use sim_tools::ids::{LeaderEpoch, NodeId, Offset, TopicPartition};
 
 use super::{RecordedCluster, StateChange, quorum, zookeeper};
 

@@ -1,15 +1,14 @@
 //! Sends the requests of a recording: commands of Kafka's tools, and records of clients.
 
 use models::terms::ids::BrokerId;
-use sim_cluster::{CALL_TIMEOUT, NotModelled, Origin, SentRecords, Ticket, ToolRequest, timed_out};
-
 use sim_cluster::state::{is_working, life};
+use sim_cluster::{CALL_TIMEOUT, NotModelled, Origin, SentRecords, Ticket, ToolRequest, timed_out};
 use sim_core::Span;
 use sim_tools::command::ProduceResult;
 use sim_tools::command::client::Produce;
 use sim_tools::command::tools::{Tool, ToolCall};
-use sim_tools::tools::ToolOutput;
 use sim_tools::tools::election::ElectionResult;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::topics::{AdminCall, TimeoutPhase};
 
 use super::RecordedCluster;

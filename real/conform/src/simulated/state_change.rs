@@ -1,7 +1,8 @@
 //! The state of a partition in the form of a recording.
 
 use models::metadata;
-use sim_formats::recording::{Leader, LeaderEpoch, PartitionState, TopicPartition};
+use sim_formats::recording::PartitionState;
+use sim_tools::ids::{Leader, LeaderEpoch, TopicPartition};
 
 /// A new state of a partition, as brokers report it.
 #[derive(Clone, Debug, PartialEq, Eq)]

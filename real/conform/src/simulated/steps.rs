@@ -1,12 +1,13 @@
 //! Performs the steps of a recording: starts and stops processes, cuts and slows links, formats disks.
 
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::ids::Node;
 use sim_cluster::state::tree;
 use sim_cluster::{NotModelled, events_of, link_end};
-use sim_formats::recording::{NodeId, Process};
 use sim_tools::command::Command;
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
 
 use super::{RecordedCluster, RecordingGuide, zookeeper};
 

@@ -7,7 +7,7 @@ use models::terms::ids::BrokerId;
 use sim_cluster::state::{has_ended, image, is_working, live};
 use sim_cluster::view::View;
 use sim_formats::preset::edition;
-use sim_formats::recording::{NodeId, TopicPartition};
+use sim_tools::ids::{NodeId, TopicPartition};
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::output::comma_list;
 use sim_tools::tools::topics::connection_warning;

@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::broker::Stage;
-use models::control::zookeeper::{Path, Request, Znode};
-use models::message::{Lane, Msg};
+use models::message::Msg;
+use models::message::zookeeper::Request;
 use models::metadata::{Cluster, PartitionState};
+use models::state::broker::Stage;
 use models::state::slots::Slot;
+use models::state::zookeeper::{Path, Znode};
+use models::terms::Lane;
 use models::terms::ids::{BrokerId, Node, Partition, PartitionEpoch};
 use models::world::migration::MigrationView;
 use models::{Kafka, World};
@@ -14,11 +16,10 @@ use serde_json::{Value as Json, json};
 use sim_cluster::NotModelled;
 use sim_cluster::state::{image, life, next_message, tree};
 use sim_core::Timed;
-use sim_formats::recording::NodeId;
+use sim_tools::ids::NodeId;
 
 use super::StateChange;
 use super::build::Blueprint;
-
 use super::state_change::shown;
 
 /// The `timestamp` of each znode. The tree of the model has no times.
@@ -115,7 +116,7 @@ fn parsed(blueprint: &Blueprint, path: &str) -> Option<Path> {
     }
     let rest = path.strip_prefix("/brokers/topics/")?.strip_suffix("/state")?;
     let (topic, number) = rest.split_once("/partitions/")?;
-    let name = sim_formats::recording::TopicPartition::new(topic, number.parse::<u32>().ok()?);
+    let name = sim_tools::ids::TopicPartition::new(topic, number.parse::<u32>().ok()?);
     blueprint.partition(&name).map(Path::State)
 }
 

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use models::terms::disks::{Cut, Damage};
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
-use sim_formats::recording::NodeId;
+use sim_tools::ids::NodeId;
 
 use crate::Error;
 

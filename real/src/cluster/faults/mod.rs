@@ -9,7 +9,7 @@ mod tests;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use sim_formats::recording::NodeId;
+use sim_tools::ids::NodeId;
 
 use self::directory::Mounts;
 use self::fault::Change;

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use autopsy::decode_batches;
 use bytes::{Bytes, BytesMut};
 use kafka_protocol::records::{Compression, Record, RecordBatchEncoder, RecordEncodeOptions, TimestampType};
-use sim_formats::recording::NodeId;
+use sim_tools::ids::NodeId;
 use tempfile::TempDir;
 
 use super::{DiskFault, Disks};

@@ -12,7 +12,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
-use sim_formats::recording::NodeId;
+use sim_tools::ids::NodeId;
 
 use super::Listener;
 use super::classify::{self, Position, RequestKind};

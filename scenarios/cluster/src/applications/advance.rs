@@ -1,12 +1,11 @@
 //! Lets consumers and coordinators do the work that is due, and changes the processes of consumers. No time passes.
 
 use models::coordinator::group::{Commit, Committed, Request};
-use models::library::consumer::Fatal;
-use models::library::consumer::{Consumer, Host, POLL};
+use models::library::consumer::{Consumer, Fatal, Host, POLL};
 use sim_core::Span;
 use sim_formats::names::requested;
-use sim_formats::scenario::event::ConsumerChange;
-use sim_tools::tools::TopicPartition;
+use sim_tools::command::steps::ConsumerChange;
+use sim_tools::ids::TopicPartition;
 
 use super::consumer::ConsumerHost;
 use super::context::ClientRuntime;

@@ -1,11 +1,14 @@
 //! `.transaction`: the actions of a transactional producer, and the sentences for their errors.
 
+use models::coordinator::TxnResult;
+use models::coordinator::group::assignor::Library;
+use models::library::transactional::CallResult;
 use sim_core::Span;
-use sim_formats::scenario::event::Transacting;
-use sim_tools::command::client::{Properties, RECORD_KEY};
-use sim_tools::groups::Library;
-use sim_tools::tools::transactions::{Answer, TxnResult};
-use sim_tools::tools::{ToolOutput, TopicPartition};
+use sim_tools::command::client::RECORD_KEY;
+use sim_tools::command::steps::Transacting;
+use sim_tools::command::tools::values::Properties;
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::output::ToolOutput;
 
 use super::context::ApplicationContext;
 use super::producer::{add_offset, end_transaction, init_transactions, produce_in_transaction};
@@ -20,7 +23,7 @@ pub(crate) fn transact(
     client: &str,
     does: &Transacting,
     set: &Properties,
-) -> Result<Answer, NotModelled> {
+) -> Result<CallResult, NotModelled> {
     let mut library = Library::Java;
     let mut limit = TRANSACTION_TIMEOUT;
     let mut key = None;
@@ -64,23 +67,23 @@ pub(crate) fn transact(
 }
 
 /// Returns the output of `.transaction`, which prints only an error.
-pub(crate) fn transaction_output(context: &dyn ApplicationContext<'_>, client: &str, answer: Answer) -> ToolOutput {
+pub(crate) fn transaction_output(context: &dyn ApplicationContext<'_>, client: &str, answer: CallResult) -> ToolOutput {
     let problem = match answer {
-        Answer::Done => return ToolOutput::default(),
-        Answer::Fenced => {
+        CallResult::Done => return ToolOutput::default(),
+        CallResult::Fenced => {
             format!("{client} is fenced: its transaction has expired, or a newer client has its transactional.id")
         }
-        Answer::TimedOut => format!("{client} got no response in time: its coordinator does not work"),
-        Answer::NoTransaction => format!("{client} has no open transaction"),
-        Answer::InTransaction => format!("{client} has an open transaction already"),
-        Answer::OtherResult => format!(
+        CallResult::TimedOut => format!("{client} got no response in time: its coordinator does not work"),
+        CallResult::NoTransaction => format!("{client} has no open transaction"),
+        CallResult::InTransaction => format!("{client} has an open transaction already"),
+        CallResult::OtherResult => format!(
             "{client} is refused with INVALID_TXN_STATE, and cannot go on: its transaction has expired, or has ended otherwise"
         ),
-        Answer::Unfinished => format!("{client} must first repeat the end of its last transaction"),
-        Answer::Unknown => format!(
+        CallResult::Unfinished => format!("{client} must first repeat the end of its last transaction"),
+        CallResult::Unknown => format!(
             "{client} is refused with INVALID_PRODUCER_ID_MAPPING: the coordinator does not know its transactional.id"
         ),
-        Answer::MustAbort => match context.applications().batch_error(client) {
+        CallResult::MustAbort => match context.applications().batch_error(client) {
             Some(error @ "INVALID_RECORD") => format!(
                 "{client} is refused with {error}, and must abort: a compacted topic needs a key, as in `write t-0 --key K VALUE`"
             ),
@@ -91,7 +94,7 @@ pub(crate) fn transaction_output(context: &dyn ApplicationContext<'_>, client: &
                 "{client} is refused with INVALID_PRODUCER_EPOCH, and must abort: its transaction has expired, or a newer client has its transactional.id"
             ),
         },
-        Answer::InvalidTimeout => {
+        CallResult::InvalidTimeout => {
             format!("{client} is refused with INVALID_TRANSACTION_TIMEOUT: transaction.max.timeout.ms is shorter")
         }
     };

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::coordinator::TopicPartition as Requested;
 use models::coordinator::group::{Membership, Request};
 use models::library::consumer::{Consumer, Delivery, Found, Host, Leader, Notice, Purpose, Query, Question};
-use models::message::Code;
+use models::terms::Code;
 use models::terms::ids::{Offset, RecordId};
 use sim_core::Instant;
 use sim_core::words::{joined, plural};
@@ -13,7 +13,7 @@ use sim_formats::names;
 use sim_formats::names::responded;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::groups::Protocol;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 use super::registry::{Applications, ConsumerProcess, Received, reached_coordinator};
 use crate::context::Context;

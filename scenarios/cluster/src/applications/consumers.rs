@@ -2,7 +2,7 @@
 
 use models::library::consumer::{Consumer, Delivery};
 use sim_formats::names::requested;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 use super::consumer::ConsumerHost;
 use super::context::ApplicationContext;

@@ -1,8 +1,9 @@
 //! Creates `__consumer_offsets` and `__transaction_state` when a client uses them for the first time.
 
+use models::config::TRANSACTION_STATE;
 use models::message::Command;
 use sim_formats::build::MIN_ISR;
-use sim_formats::internal_topics::{COORDINATOR, GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::internal_topics::{COORDINATOR, GROUP_OFFSETS};
 use sim_formats::names::topic;
 
 use super::context::ApplicationContext;

@@ -33,7 +33,5 @@ pub(crate) use internal_topics::{create_offsets_topic, create_state_topic};
 pub(crate) use observed::observe_clients;
 pub(crate) use producer::{add_offset, begin_transaction, end_transaction, init_transactions, produce_in_transaction};
 pub(crate) use registry::Applications;
-
 pub use registry::Received;
 pub use settings::ConsumerSettings;
-pub use sim_formats::scenario::event::ConsumerChange;

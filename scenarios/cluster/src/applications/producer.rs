@@ -1,17 +1,17 @@
 //! Passes the calls of a script to a [`Transactional`] producer, and carries its requests under virtual time.
 
+use checker::settling::NEVER;
+use models::config::TRANSACTION_STATE;
 use models::coordinator::group::Commit;
+use models::coordinator::group::assignor::Library;
 use models::coordinator::txn::{Producer, Request, Response, Version};
 use models::coordinator::{CoordinatorError, TopicPartition as Requested, TxnResult, group};
-use models::library::transactional::{Host, Transactional};
+use models::library::transactional::{CallResult, Host, Transactional};
 use models::terms::ids::Partition;
 use sim_core::{Instant, Span};
-use sim_formats::build::NEVER;
-use sim_formats::internal_topics::{TRANSACTION_STATE, TRANSACTIONS};
+use sim_formats::internal_topics::TRANSACTIONS;
 use sim_formats::names::requested;
-use sim_tools::groups::Library;
-use sim_tools::tools::TopicPartition;
-use sim_tools::tools::transactions::Answer;
+use sim_tools::ids::TopicPartition;
 
 use super::context::ApplicationContext;
 use super::internal_topics::{create_offsets_topic, create_state_topic};
@@ -147,7 +147,7 @@ pub(crate) fn init_transactions(
     client: &str,
     id: &str,
     timeout: Span,
-) -> Result<Answer, NotModelled> {
+) -> Result<CallResult, NotModelled> {
     context.settings().require("a transaction", (0, 11))?;
     growth::reserve_internal_topic(context, TRANSACTION_STATE)?;
     if growth::find_or_add_producer(context, TRANSACTIONS, true).is_err() || !create_state_topic(context) {
@@ -167,15 +167,15 @@ pub(crate) fn init_transactions(
         key: None,
     };
     let producer = Transactional::init(&mut host, library, newest, timeout);
-    let answer = producer.check().err().unwrap_or(Answer::Done);
+    let answer = producer.check().err().unwrap_or(CallResult::Done);
     let producers = &mut context.applications_mut().producers;
     producers.insert(client.to_owned(), (producer, process));
     Ok(answer)
 }
 
 /// `beginTransaction`: sends no request.
-pub(crate) fn begin_transaction(context: &mut dyn ApplicationContext<'_>, client: &str) -> Answer {
-    call(context, client, |producer, _| producer.begin()).unwrap_or(Answer::Done)
+pub(crate) fn begin_transaction(context: &mut dyn ApplicationContext<'_>, client: &str) -> CallResult {
+    call(context, client, |producer, _| producer.begin()).unwrap_or(CallResult::Done)
 }
 
 /// Writes a record in the transaction of a client. The first record begins the transaction.
@@ -185,7 +185,7 @@ pub(crate) fn produce_in_transaction(
     partition: &TopicPartition,
     key: Option<&str>,
     value: &str,
-) -> Result<Answer, NotModelled> {
+) -> Result<CallResult, NotModelled> {
     let place = partition_named(context.world(), partition)?;
     let batch_error = context.settings().batch_error(&partition.topic, [(key, Some(value))]);
     call(context, client, |producer, host| {
@@ -208,9 +208,9 @@ pub(crate) fn add_offset(
     group: &str,
     partition: TopicPartition,
     offset: i64,
-) -> Result<Answer, NotModelled> {
+) -> Result<CallResult, NotModelled> {
     create_offsets_topic(context)?;
-    let home = partition_of_group(context.world(), group).ok_or(Answer::TimedOut);
+    let home = partition_of_group(context.world(), group).ok_or(CallResult::TimedOut);
     call(context, client, |producer, host| {
         producer.send_offset(host, (group, home?), requested(&partition), offset)
     })
@@ -222,7 +222,7 @@ pub(crate) fn end_transaction(
     client: &str,
     outcome: TxnResult,
     limit: Span,
-) -> Result<Answer, NotModelled> {
+) -> Result<CallResult, NotModelled> {
     call(context, client, |producer, host| {
         host.process.end = Some(host.context.now() + limit);
         producer.end(host, outcome)?;
@@ -237,8 +237,8 @@ pub(crate) fn end_transaction(
 fn call(
     context: &mut dyn ApplicationContext<'_>,
     name: &str,
-    call: impl FnOnce(&mut Transactional, &mut ProducerHost<'_, '_>) -> Result<(), Answer>,
-) -> Result<Answer, NotModelled> {
+    call: impl FnOnce(&mut Transactional, &mut ProducerHost<'_, '_>) -> Result<(), CallResult>,
+) -> Result<CallResult, NotModelled> {
     let client = context.applications().producers.get(name).cloned();
     let (mut producer, mut process) = client.ok_or_else(|| NotModelled(format!("{name} has no transactional.id")))?;
     process.end = None;
@@ -250,5 +250,5 @@ fn call(
     let result = call(&mut producer, &mut host);
     let producers = &mut context.applications_mut().producers;
     producers.insert(name.to_owned(), (producer, process));
-    Ok(result.err().unwrap_or(Answer::Done))
+    Ok(result.err().unwrap_or(CallResult::Done))
 }

@@ -1,10 +1,11 @@
 //! The properties of Kafka's consumer that have an effect here.
 
+use checker::settling::NEVER;
+use models::coordinator::group::assignor::{Assignor, Library};
 use sim_core::Span;
-use sim_formats::build::NEVER;
-use sim_formats::scenario::event::Isolation;
-use sim_tools::command::client::Properties;
-use sim_tools::groups::{Assignor, Library, Protocol};
+use sim_tools::command::steps::Isolation;
+use sim_tools::command::tools::values::Properties;
+use sim_tools::groups::Protocol;
 
 use super::settings::ConsumerSettings;
 

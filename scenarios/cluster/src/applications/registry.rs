@@ -2,20 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use checker::settling::NEVER;
 use models::World;
 use models::coordinator::CoordinatorError;
+use models::coordinator::group::assignor::Library;
 use models::coordinator::group::{Response, Timer};
 use models::library::consumer::{Consumer, Found, Purpose};
-use models::library::transactional::Transactional;
-use models::message::Code;
+use models::library::transactional::{CallResult, Transactional};
 use models::state::coordinator::ClockedTimer;
+use models::terms::Code;
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::Instant;
-use sim_formats::build::NEVER;
 use sim_formats::names::responded;
-use sim_tools::groups::Library;
-use sim_tools::tools::TopicPartition;
-use sim_tools::tools::transactions::Answer;
+use sim_tools::ids::TopicPartition;
 
 use super::settings::ConsumerSettings;
 use crate::context::Core;
@@ -164,8 +163,8 @@ impl Applications {
     }
 
     /// Returns the name that the library of a client has for a result.
-    pub(crate) fn answer_name(&self, client: &str, answer: Answer) -> &'static str {
-        if let (Answer::MustAbort, Some(error)) = (answer, self.batch_error(client)) {
+    pub(crate) fn answer_name(&self, client: &str, answer: CallResult) -> &'static str {
+        if let (CallResult::MustAbort, Some(error)) = (answer, self.batch_error(client)) {
             return error;
         }
         match self.producers.get(client).map(|(producer, _)| producer.library) {

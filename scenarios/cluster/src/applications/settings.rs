@@ -1,11 +1,12 @@
 //! The settings of consumers, with the defaults of each release.
 
+use models::coordinator::group::assignor::{Assignor, Library};
 use models::coordinator::group::member::Strategy;
 use models::coordinator::group::{Client, member};
 use models::library::consumer::{ResetPolicy, Settings};
 use sim_core::Span;
-use sim_formats::scenario::event::Isolation;
-use sim_tools::groups::{Assignor, Library, Protocol, Times};
+use sim_tools::command::steps::Isolation;
+use sim_tools::groups::{Protocol, Times};
 
 use crate::context::Core;
 use crate::execution::NotModelled;

@@ -2,15 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use models::coordinator::group::assignor::Library;
 use sim_core::Span;
-use sim_tools::command::client::Properties;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::command::tools::clients::{ConsoleConsumer, First, VerifiableConsumer};
+use sim_tools::command::tools::values::Properties;
 use sim_tools::coverage::Owner;
-use sim_tools::groups::{Library, Protocol};
+use sim_tools::groups::Protocol;
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::records::{RecordForm, consumer_timeout, protocol_notice};
 use sim_tools::tools::verifiable::Events;
-use sim_tools::tools::{ToolOutput, TopicPartition};
 
 use super::context::{ClientContext, create_for_client, milliseconds};
 use super::jobs::{Job, JobContext, Printer, Source, run_job};

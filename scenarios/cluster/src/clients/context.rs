@@ -2,7 +2,7 @@
 
 use sim_core::Instant;
 use sim_tools::command::{Command, Words};
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::records::unknown_topic;
 
 use crate::driver::Driver;

@@ -9,14 +9,15 @@
 
 use std::collections::BTreeMap;
 
+use models::coordinator::group::assignor::Library;
 use models::terms::ids::Offset;
 use sim_core::{Instant, Span};
-use sim_formats::scenario::event::{ConsumerChange, Isolation};
-use sim_tools::groups::Library;
+use sim_tools::command::steps::{ConsumerChange, Isolation};
+use sim_tools::ids::TopicPartition;
 use sim_tools::tools::kcat::{Printed, Template};
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::records::RecordForm;
 use sim_tools::tools::verifiable::{Events, Record};
-use sim_tools::tools::{ToolOutput, TopicPartition};
 
 use super::context::{ClientContext, milliseconds};
 use crate::applications;

@@ -8,7 +8,9 @@ use sim_formats::names;
 use sim_tools::command::Words;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::command::tools::kcat::Kcat;
-use sim_tools::tools::{ToolOutput, TopicPartition, kcat};
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::kcat;
+use sim_tools::tools::output::ToolOutput;
 
 use super::consumer_tools::settings_with;
 use super::context::create_for_client;

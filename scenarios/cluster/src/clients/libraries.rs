@@ -2,7 +2,7 @@
 //!
 //! The Java client has the release of the cluster. Kafka: `ConsumerConfig`; librdkafka: `CONFIGURATION.md`.
 
-use sim_tools::command::client::Properties;
+use sim_tools::command::tools::values::Properties;
 
 use crate::settings::ClusterSettings;
 

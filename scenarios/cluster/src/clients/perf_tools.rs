@@ -8,9 +8,10 @@ use models::message::producing::Then;
 use sim_core::{Instant, Span};
 use sim_tools::command::Command;
 use sim_tools::command::tools::perf::{ConsumerPerfTest, ProducerPerfTest};
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::perf::{ConsumerRun, MEANING, ProducerStats};
 use sim_tools::tools::records::produce_exception;
-use sim_tools::tools::{ToolOutput, TopicPartition};
 
 use super::context::{ClientContext, create_for_client};
 use super::libraries::with_defaults;

@@ -7,9 +7,10 @@ use models::message::producing::Then;
 use sim_core::Span;
 use sim_tools::command::ProduceResult;
 use sim_tools::command::tools::clients::{ConsoleProducer, VerifiableProducer};
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::records::{not_sent, produce_exception};
 use sim_tools::tools::verifiable::{Events, Record};
-use sim_tools::tools::{ToolOutput, TopicPartition};
 
 use super::context::{create_for_client, milliseconds};
 use super::libraries::with_defaults;

@@ -6,11 +6,12 @@ use models::Kafka;
 use models::config::Config;
 use models::fact::Fact;
 use models::message::producing::Request;
-use models::message::{Acks, Code, Command, Msg};
+use models::message::{Command, Msg};
 use models::terms::ids::{BrokerId, ClientId, Partition, RecordId, TopicIndex};
+use models::terms::{Acks, Code};
 use sim_core::{Instant, Op};
 use sim_tools::command::ProduceResult;
-use sim_tools::command::client::Properties;
+use sim_tools::command::tools::values::Properties;
 use sim_tools::ids::Offset;
 
 use super::context::ClientContext;

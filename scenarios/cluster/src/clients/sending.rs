@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use models::World;
-use models::client::Work;
 use models::config::sender::Settings;
 use models::message::producing::{Record, Target, Then, Write};
-use models::message::{Acks, Command, InitialMetadata};
+use models::message::{Command, InitialMetadata};
 use models::replication::segments::{BATCH_BYTES, record_bytes};
+use models::state::client::Work;
 use models::state::sender::Sender;
+use models::terms::Acks;
 use models::terms::ids::{ClientId, Node, Partition, RecordId, TopicIndex};
 use sim_core::{Action, Span};
 use sim_formats::build::FRESH;
@@ -16,10 +17,12 @@ use sim_formats::names;
 use sim_formats::scenario::extension::Extension;
 use sim_formats::scenario::producer::{Configured, configured};
 use sim_tools::command::ProduceResult;
-use sim_tools::command::client::{Produce, Properties};
+use sim_tools::command::client::Produce;
+use sim_tools::command::tools::values::Properties;
 use sim_tools::coverage::Owner;
+use sim_tools::ids::{Offset, TopicPartition};
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::partitioner::KeyHash;
-use sim_tools::tools::{Offset, ToolOutput, TopicPartition};
 
 use super::libraries::with_defaults;
 use super::producers::ProducerContext;

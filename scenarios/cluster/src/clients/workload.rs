@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use models::client::Work;
 use models::config::{ClientKind, Config, Wants};
-use models::message::Lane;
+use models::state::client::Work;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::Timer;
 use models::terms::ids::{BrokerId, ClientId, Node, Offset};
+use models::terms::{Lane, Timer};
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Span};
 

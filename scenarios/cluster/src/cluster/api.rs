@@ -3,27 +3,27 @@
 use std::collections::BTreeSet;
 
 use models::coordinator::group::Config;
+use models::coordinator::group::assignor::Library;
 use models::coordinator::{TxnResult, txn};
-use models::message::Acks;
+use models::library::transactional::CallResult;
 use models::replication::segments::LogSettings;
-use models::terms::actions::{Event, Moment};
 use models::terms::disks::LogCommand;
 use models::terms::ids::{ClientId, Node, Partition};
+use models::terms::{Acks, Event, Moment};
 use models::{Kafka, World};
 use sim_core::{Instant, Span, Timed};
-use sim_formats::scenario::event::{ConsumerChange, Transacting};
 use sim_formats::scenario::extension::Extension;
-use sim_formats::scenario::schema::NodeId;
 use sim_tools::command::ProduceResult;
-use sim_tools::command::client::{Produce, Properties};
+use sim_tools::command::client::Produce;
 use sim_tools::command::process::ProcessChange;
+use sim_tools::command::steps::{ConsumerChange, Transacting};
 use sim_tools::command::tools::Tool;
+use sim_tools::command::tools::values::Properties;
 use sim_tools::coverage::Gap;
-use sim_tools::groups::Library;
+use sim_tools::ids::{NodeId, TopicPartition};
 use sim_tools::tools::election::{ElectionResult, ElectionType};
 use sim_tools::tools::groups::GroupView;
-use sim_tools::tools::transactions::Answer;
-use sim_tools::tools::{ToolOutput, TopicPartition};
+use sim_tools::tools::output::ToolOutput;
 
 use super::Cluster;
 use crate::applications::{ApplicationContext, Applications, ConsumerSettings, Received};
@@ -255,7 +255,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     ///
     /// # Errors
     /// If the cluster has no client for transactions, or its release has no transactions.
-    pub fn init_transactions(&mut self, client: &str, id: &str, timeout: Span) -> Result<Answer, NotModelled> {
+    pub fn init_transactions(&mut self, client: &str, id: &str, timeout: Span) -> Result<CallResult, NotModelled> {
         self.init_transactions_of(Library::Java, client, id, timeout)
     }
 
@@ -269,17 +269,17 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         client: &str,
         id: &str,
         timeout: Span,
-    ) -> Result<Answer, NotModelled> {
+    ) -> Result<CallResult, NotModelled> {
         applications::init_transactions(self, library, client, id, timeout)
     }
 
     /// `beginTransaction`: sends no request.
-    pub fn begin_transaction(&mut self, client: &str) -> Answer {
+    pub fn begin_transaction(&mut self, client: &str) -> CallResult {
         applications::begin_transaction(self, client)
     }
 
     /// Returns the name that the library of a client has for a result.
-    pub fn answer_name(&self, client: &str, answer: Answer) -> &'static str {
+    pub fn answer_name(&self, client: &str, answer: CallResult) -> &'static str {
         self.applications().answer_name(client, answer)
     }
 
@@ -292,7 +292,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         client: &str,
         partition: &TopicPartition,
         value: &str,
-    ) -> Result<Answer, NotModelled> {
+    ) -> Result<CallResult, NotModelled> {
         applications::produce_in_transaction(self, client, partition, None, value)
     }
 
@@ -306,7 +306,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         group: &str,
         partition: TopicPartition,
         offset: i64,
-    ) -> Result<Answer, NotModelled> {
+    ) -> Result<CallResult, NotModelled> {
         applications::add_offset(self, client, group, partition, offset)
     }
 
@@ -314,7 +314,12 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     ///
     /// # Errors
     /// If the client has no `transactional.id`.
-    pub fn end_transaction(&mut self, client: &str, outcome: TxnResult, limit: Span) -> Result<Answer, NotModelled> {
+    pub fn end_transaction(
+        &mut self,
+        client: &str,
+        outcome: TxnResult,
+        limit: Span,
+    ) -> Result<CallResult, NotModelled> {
         applications::end_transaction(self, client, outcome, limit)
     }
 }
@@ -404,7 +409,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     }
 
     /// Lets a transactional producer do something.
-    pub fn transact(&mut self, client: &str, does: &Transacting, set: &Properties) -> Result<Answer, NotModelled> {
+    pub fn transact(&mut self, client: &str, does: &Transacting, set: &Properties) -> Result<CallResult, NotModelled> {
         applications::transact(self, client, does, set)
     }
 

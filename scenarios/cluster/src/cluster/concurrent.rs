@@ -1,8 +1,8 @@
 //! Events that happen at their time while a script goes on.
 
 use models::World;
-use models::broker::Stage;
-use models::terms::actions::Event as Happening;
+use models::state::broker::Stage;
+use models::terms::Event as Happening;
 use sim_core::{Action, Instant, Span};
 use sim_formats::build::span;
 use sim_formats::internal_topics::GROUP_OFFSETS;

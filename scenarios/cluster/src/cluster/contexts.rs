@@ -2,9 +2,9 @@
 
 use models::terms::ids::{BrokerId, Node};
 use sim_core::Span;
-use sim_formats::scenario::schema::NodeId;
 use sim_tools::command::Command;
-use sim_tools::tools::ToolOutput;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use super::Cluster;
 use crate::applications::{ApplicationContext, Applications, ClientRuntime};

@@ -1,10 +1,11 @@
 //! The event loop: performs actions, advances the virtual time, and lets each part do the work that is due.
 
 use models::Kafka;
-use models::broker::Stage;
-use models::message::{Code, Command};
-use models::replication::Role;
+use models::message::Command;
+use models::state::broker::Stage;
+use models::state::replica::Role;
 use models::state::slots::Slot;
+use models::terms::Code;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Instant, Op, Scratch, Span};
 use sim_formats::scenario::extension::Extension;

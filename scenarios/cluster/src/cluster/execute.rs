@@ -7,7 +7,7 @@ use sim_tools::command::inspect::{Inspect, Target};
 use sim_tools::command::tools::kcat::Mode;
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::coverage::{Owner, gap};
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::records::renamed_flags;
 
 use super::Cluster;
@@ -19,8 +19,8 @@ use crate::driver::Goal;
 use crate::execution::{Executed, NoOutput, NotModelled, Origin};
 use crate::guide::{Choices, Observer};
 use crate::replies::{Reply, Ticket};
-use crate::state::live;
-use crate::{applications, clients, operator, processes, view};
+use crate::state::{controlled, live};
+use crate::{applications, clients, operator, processes};
 
 /// The maximum time for which a tool runs.
 const TOOL_TIMEOUT: Span = Span::from_s(90);
@@ -118,7 +118,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
 
     /// Executes a tool when its request reaches the cluster.
     pub fn apply_tool(&mut self, call: &ToolCall, origin: Origin) -> Executed {
-        let first = || live(view::controlled(self.world())).next();
+        let first = || live(controlled(self.world())).next();
         let asked = origin.asked.or_else(first).unwrap_or_default();
         self.simulation.core.settings.bootstrap.clone_from(&call.bootstrap);
         let mut output = match &call.tool {

@@ -6,8 +6,9 @@ use models::hosting::runtime::Record;
 use models::message::{Msg, Relayed};
 use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
 use sim_core::Instant;
-use sim_formats::scenario::event::Isolation;
+use sim_formats::internal_topics::RELAY;
 use sim_formats::scenario::schema::Topic;
+use sim_tools::command::steps::Isolation;
 use sim_tools::tools::configs::{ClusterConfigs, Entity};
 
 use super::Cluster;
@@ -17,8 +18,8 @@ use crate::clients::Producers;
 use crate::context::Context;
 use crate::driver::{Driver, Goal};
 use crate::external::{
-    BATCH_RECORDS_MAX, ExternalRequest, ProducerHeader, ProducerStateManager, RECORDS_END, RELAY, Reply, RequestNumber,
-    Shard, TransactionRules,
+    BATCH_RECORDS_MAX, ExternalRequest, ProducerHeader, ProducerStateManager, RECORDS_END, Reply, RequestNumber, Shard,
+    TransactionRules,
 };
 use crate::records::Records;
 use crate::state::{self, client_named, replica_log};

@@ -41,10 +41,11 @@ use simulation::Simulation;
 /// The time passes only while a method waits. Each command is one of Kafka's tools, and returns the output of that tool.
 ///
 /// ```
-/// use sim_cluster::{Cluster, ProcessChange};
+/// use sim_cluster::Cluster;
+/// use sim_tools::command::process::ProcessChange;
 /// use sim_formats::build::{build_session, names};
 /// use sim_formats::scenario::load::load;
-/// use sim_formats::scenario::schema::NodeId;
+/// use sim_tools::ids::NodeId;
 ///
 /// let text = r#"(name: "three", control: Kraft(controllers: [101]), brokers: [1, 2, 3], topics: [(name: "t", assignment: [[1, 2, 3]])])"#;
 /// let scenario = load("three.ron", text.as_bytes(), &names()).expect("it is valid").scenario;

@@ -2,7 +2,7 @@
 
 use sim_core::Span;
 use sim_tools::command::tools::perf::ProducerPerfTest;
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::Cluster;
 use crate::agenda::Task;

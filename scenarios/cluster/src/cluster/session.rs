@@ -1,22 +1,23 @@
 //! The public calls of a cluster with a [`Journal`]: it opens from a scenario, checks properties, and can go back in time.
 
+use checker::settling::{NEVER, SettleDetector};
 use checker::watch::Violation;
 use models::decisions::producers::last_stable_offset;
-use models::message::Acks;
-use models::terms::ids::TopicIndex;
+use models::terms::Acks;
+use models::terms::ids::{BrokerId, TopicIndex};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Instant, Shared, Span, Timed};
 use sim_explain::stream::{Selection, Stream};
-use sim_formats::build::{ClusterSetup, NEVER, Refusal, SETTLE_MAX, SettleDetector, build_session};
+use sim_formats::build::{ClusterSetup, Refusal, SETTLE_MAX, build_session};
 use sim_formats::scenario::schema::{Control, Scenario, Start};
 use sim_formats::scenario::settings::{Release, node_setting};
 use sim_formats::trace::what;
 use sim_text::input::numbers::seconds;
 use sim_tools::command::ProduceResult;
+use sim_tools::ids::{Offset, TopicPartition};
+use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::configs::ClusterConfigs;
-use sim_tools::tools::release::KafkaRelease;
-use sim_tools::tools::{BrokerId, Offset, TopicPartition};
 
 use super::simulation::Simulation;
 use super::{Cluster, Saved};

@@ -3,7 +3,7 @@
 //! The coordinators follow each step too. They are outside, because they also perform steps while they change their own state.
 
 use models::Kafka;
-use models::state::log::Batch;
+use models::terms::Batch;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Instant, Span};
 use sim_explain::stream::{Clock, Recorder as StreamRecorder};

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::{Row, Side};
-use crate::play::About;
+use crate::About;
 
 /// A place at which the sides differ.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use models::World;
+use models::config::TRANSACTION_STATE;
 use models::coordinator::{group, txn};
 use models::hosting::runtime::Runtime;
 use models::state::coordinator::ClockedTimer;
 use models::state::slots::Slot;
 use sim_core::{Instant, Span};
-use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::internal_topics::GROUP_OFFSETS;
 
 use super::calls::{Call, ClientNotice, RequestNumber, Retries, Sender};
 use super::context::CoordinatorContext;

@@ -2,8 +2,9 @@
 
 use models::coordinator::group::{Entry, Membership};
 use models::hosting::runtime::Record;
-use models::message::{Acks, Command, Relayed, Sequence};
-use models::terms::{Node, Offset, RecordId};
+use models::message::{Command, Relayed, Sequence};
+use models::terms::Acks;
+use models::terms::ids::{Node, Offset, RecordId};
 use sim_core::Action;
 use sim_formats::internal_topics::{COORDINATOR, RELAY, TRANSACTIONS};
 

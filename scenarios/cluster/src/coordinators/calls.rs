@@ -1,12 +1,12 @@
 //! The senders, the contents and the results of the requests that travel beside the queues of the world.
 
+use models::coordinator::group::assignor::Library;
 use models::coordinator::{CoordinatorError, Partitions, RequestId, TopicPartition, group, txn};
 use models::library::consumer::{Found, Question};
-use models::message::Code;
+use models::terms::Code;
 use models::terms::ids::{Offset, RecordId};
 use sim_core::Instant;
-use sim_formats::scenario::event::Isolation;
-use sim_tools::groups::Library;
+use sim_tools::command::steps::Isolation;
 
 use crate::state::Place;
 

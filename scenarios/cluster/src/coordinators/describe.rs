@@ -6,15 +6,15 @@
 use std::collections::BTreeSet;
 
 use models::World;
+use models::config::TRANSACTION_STATE;
+use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::{Membership, Phase, Release};
 use models::coordinator::txn::Metadata;
 use models::coordinator::{Partitions, TopicPartition as Requested};
 use models::terms::ids::BrokerId;
-use sim_formats::internal_topics::TRANSACTION_STATE;
 use sim_formats::names::{requested, responded};
 use sim_tools::command::tools::admin::Position;
-use sim_tools::groups::Assignor;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 use sim_tools::tools::groups::{GroupState, GroupView, MemberView, Progress};
 use sim_tools::tools::transactions::TransactionListing;
 

@@ -7,7 +7,7 @@ use models::coordinator::group::{Entry, Group, Input, Membership, Phase};
 use models::state::coordinator::ClockedTimer;
 use sim_core::{Instant, Span};
 use sim_formats::names::responded;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 use super::calls::ClientNotice;
 use super::context::CoordinatorContext;

@@ -1,12 +1,14 @@
 //! The leader's side of a producer's writes: it asks the coordinator of the transaction (KIP-890), checks epochs and sequence
 //! numbers, and appends. Kafka: `ReplicaManager.handleProduceAppend`, `AddPartitionsToTxnManager`.
 
+use models::config::TRANSACTION_STATE;
 use models::coordinator::txn::Version;
 use models::coordinator::{CoordinatorError, RequestId, group, txn};
 use models::decisions::producers;
-use models::message::{Code, Relayed, Sequence};
+use models::message::{Relayed, Sequence};
+use models::terms::Code;
 use models::terms::ids::RecordId;
-use sim_formats::internal_topics::{RELAY, TRANSACTION_STATE};
+use sim_formats::internal_topics::RELAY;
 
 use super::calls::{Call, Produce, Reply, Sender, TransactionalCommit, Unverified, Verification};
 use super::context::CoordinatorContext;

@@ -1,11 +1,11 @@
 //! The leader's side of a consumer's requests. [`Reader`] responds, as it does to the consumers of the world.
 
+use models::coordinator::group::assignor::Library;
 use models::library::consumer::{Found, Query, Question, Record, ResetPolicy};
-use models::message::Code;
 use models::replication::Reader;
-use sim_formats::scenario::event::Isolation;
+use models::terms::Code;
+use sim_tools::command::steps::Isolation;
 use sim_tools::command::tools::admin::Position;
-use sim_tools::groups::Library;
 
 use super::context::CoordinatorContext;
 use crate::files::fetch_as;

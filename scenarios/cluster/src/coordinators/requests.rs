@@ -4,13 +4,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use checker::settling::NEVER;
 use models::World;
+use models::config::TRANSACTION_STATE;
 use models::coordinator::{RequestId, group};
-use models::message::Code;
+use models::terms::Code;
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use sim_core::{Instant, Span};
-use sim_formats::build::NEVER;
-use sim_formats::internal_topics::TRANSACTION_STATE;
 
 use super::calls::{Call, Reply, RequestNumber, Retries, Sender};
 use super::recording::{record_request, record_response};

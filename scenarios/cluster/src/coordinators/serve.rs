@@ -3,7 +3,7 @@
 use models::World;
 use models::coordinator::{CoordinatorError, RequestId, group, txn};
 use models::decisions::producers;
-use models::message::Code;
+use models::terms::Code;
 use sim_formats::internal_topics::GROUP_OFFSETS;
 
 use super::batches::transactional_record;

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Partition};
 use sim_formats::names::name;
-use sim_formats::recording::NodeId;
-use sim_tools::tools;
+use sim_tools::ids::{NodeId, TopicPartition};
+use sim_tools::tools::log_dirs;
 use sim_tools::tools::log_dirs::{Directory, ReplicaSize};
-use sim_tools::tools::{ToolOutput, TopicPartition, log_dirs};
+use sim_tools::tools::output::ToolOutput;
 
 use super::folders::FolderKind;
 use super::segments::LogManager;
@@ -57,7 +57,7 @@ impl LogManager<'_, '_> {
     }
 
     /// Returns the log directory of each replica, if brokers have several.
-    pub(crate) fn folder_names(&self) -> BTreeMap<(tools::BrokerId, TopicPartition), String> {
+    pub(crate) fn folder_names(&self) -> BTreeMap<(BrokerId, TopicPartition), String> {
         let (config, mut names) = (self.core.world().config(), BTreeMap::new());
         for id in config.broker_ids().filter(|_| config.disks.directories > 1) {
             for (index, path) in self.directories(id) {

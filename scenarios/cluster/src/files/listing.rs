@@ -1,18 +1,20 @@
 //! The files of a broker, for `ls` and `kafka-dump-log`.
 
 use models::replication::segments::{Segment, StoredBatch};
+use models::rules::ControlPlane;
 use models::state::log::TextFile;
 use models::terms::disks::{CheckpointFile, DirectoryIndex};
 use models::terms::ids::{BrokerId, Partition};
 use sim_formats::names::{name, partition};
-use sim_formats::recording::{Batch, BatchKind, LeaderEpoch, LogRecord, Offset, shorten};
+use sim_formats::recording::{Batch, BatchKind, LogRecord, shorten};
 use sim_tools::command::files::{Directory, LogFile, Ls, SegmentPath};
 use sim_tools::command::inspect::DataFile;
 use sim_tools::command::tools::nodes::DumpLog;
+use sim_tools::ids::{LeaderEpoch, Offset, TopicId, TopicPartition};
+use sim_tools::tools::Release;
 use sim_tools::tools::dump_log::{Index, dump_damaged, dump_index, without_horizons};
 use sim_tools::tools::files::{File, list};
-use sim_tools::tools::release::Release;
-use sim_tools::tools::{ControlPlane, ToolOutput, TopicId, TopicPartition};
+use sim_tools::tools::output::ToolOutput;
 
 use super::folders::{Folder, FolderKind};
 use super::segments::LogManager;

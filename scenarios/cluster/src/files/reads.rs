@@ -1,17 +1,18 @@
 //! The records that consumers can read, and their timestamps. Timestamps are in milliseconds since 1970.
 
 use models::World;
+use models::coordinator::group::assignor::Library;
 use models::library::consumer::Record;
-use models::message::{Code, Visible};
+use models::message::Visible;
 use models::replication::Reader;
-use models::state::log::{Batch, Log};
+use models::state::log::Log;
 use models::terms::disks::Damage;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
+use models::terms::{Batch, Code};
 use sim_formats::names::{name, partitions};
-use sim_formats::scenario::event::Isolation;
+use sim_tools::command::steps::Isolation;
 use sim_tools::command::tools::admin::Position;
-use sim_tools::groups::Library;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 use sim_tools::tools::dump_log::TIME;
 
 use super::segments::Files;

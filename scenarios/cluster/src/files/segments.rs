@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use models::replication::segments::{ActiveSegment, LogFiles, LogScheduler, LogSettings, Needs, Segment, StoredBatch};
-use models::state::log::{Batch, Log};
+use models::state::log::Log;
+use models::terms::Batch;
 use models::terms::disks::LogCommand;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
 use sim_core::Instant;

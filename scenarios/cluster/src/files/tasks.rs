@@ -11,7 +11,7 @@ use models::terms::tiered::RemoteStorage;
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Span};
 use sim_formats::names::name;
-use sim_formats::scenario::event::Isolation;
+use sim_tools::command::steps::Isolation;
 
 use super::appends::log_command;
 use super::segments::{Files, LogManager};

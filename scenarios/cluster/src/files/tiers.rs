@@ -7,9 +7,10 @@
 use models::message::Command;
 use models::replication::remote_store;
 use models::replication::segments::{Bounds, LogSettings};
-use models::state::log::{Batch, Log};
+use models::state::log::Log;
+use models::terms::Batch;
+use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use models::terms::tiered::{Expired, TierCommand};
-use models::terms::{BrokerId, Node, Offset, Partition};
 use models::{Kafka, World};
 use sim_core::{Action, Instant};
 

@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use models::decisions::partition_change::Choice;
 use models::fact::{DiskFact, Fact};
-use models::message::{Acks, Code};
 use models::metadata::{BrokerState, Cluster, LogRecord, PartitionState};
 use models::state::migration::DriverState;
-use models::terms::Timer;
 use models::terms::disks::DiskEffect;
 use models::terms::ids::{BrokerEpoch, BrokerId, ControllerEpoch, Listed, Node, Partition, RecordId, TopicIndex};
+use models::terms::{Acks, Choice, Code, Timer};
+use models::world::authority_slot;
 use models::world::migration::MigrationView;
-use models::{Kafka, World, authority_slot};
+use models::{Kafka, World};
 use sim_core::{Action, Op, Scratch};
 use sim_formats::build::ClusterSetup;
 

@@ -3,11 +3,11 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::config::Config;
+use models::config::{Config, TRANSACTION_STATE};
 use models::terms::ids::Partition;
 use serde::Serialize;
 use sim_core::Span;
-use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::internal_topics::GROUP_OFFSETS;
 
 use super::outages::{Outage, Outages};
 use super::stalls::Stalls;

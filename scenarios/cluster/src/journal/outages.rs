@@ -4,10 +4,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::World;
 use models::metadata::{Cluster, PartitionState};
 use models::state::slots::Slot;
 use models::terms::ids::{BrokerId, Partition};
-use models::{World, authority_slot};
+use models::world::authority_slot;
 use sim_core::Span;
 
 use crate::state::{controlled, is_awake, leads};

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::Kafka;
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Purpose, Span, Stream, Timed};
 

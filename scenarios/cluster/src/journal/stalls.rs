@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::state::slots::{Slot, Value};
 use models::terms::ids::Partition;
-use models::{Kafka, World, authority_slot};
+use models::world::authority_slot;
+use models::{Kafka, World};
 use sim_core::{Action, Span};
 use sim_explain::stream::availability::{self, Stall, Writes};
 

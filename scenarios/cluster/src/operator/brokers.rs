@@ -5,9 +5,10 @@ use models::terms::ids::{BrokerId, ControllerId};
 use sim_tools::command::tools::admin::Position;
 use sim_tools::command::tools::kcat::{Kcat, Mode};
 use sim_tools::command::tools::nodes::ClusterVerb;
+use sim_tools::ids::TopicPartition;
 use sim_tools::tools::endpoints::{self, Endpoint};
 use sim_tools::tools::kcat::{self, Metadata};
-use sim_tools::tools::{ToolOutput, TopicPartition};
+use sim_tools::tools::output::ToolOutput;
 
 use super::session::OperatorContext;
 use super::upgrade::unregister;

@@ -9,8 +9,9 @@ use sim_core::Span;
 use sim_explain::stream::availability::has_majority;
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::command::unavailable::{Needed, controller_timeout};
+use sim_tools::tools::KafkaRelease;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::topics::{AdminCall, Failure, Timeout, TimeoutPhase, failed};
-use sim_tools::tools::{KafkaRelease, ToolOutput};
 
 use super::configs::check_flags;
 use super::topics::reserve_for_topics;

@@ -9,8 +9,8 @@ use sim_tools::command::tools::admin::Configs;
 use sim_tools::coverage::{Class, Owner, has_class, is_refused};
 use sim_tools::tools::configs::{ConfigRefusal, Entity, Listing, is_dynamic, is_topic_setting};
 use sim_tools::tools::java_hash::{InitialTable, hash_map_order, string_hash};
-use sim_tools::tools::release::Release;
-use sim_tools::tools::{ToolOutput, configs};
+use sim_tools::tools::output::ToolOutput;
+use sim_tools::tools::{Release, configs};
 
 use super::session::{OperatorContext, SettingsWait};
 use crate::context::Core;

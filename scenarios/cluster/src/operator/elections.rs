@@ -1,9 +1,10 @@
 //! `kafka-leader-election`
 
-use models::message::{Code, Command, Election};
+use models::message::Command;
+use models::terms::{Code, Election};
 use sim_formats::names::{name, partition};
 use sim_tools::command::tools::admin::LeaderElection;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 use sim_tools::tools::election::{ElectionResult, ElectionType, Scope, leader_election};
 
 use crate::driver::Driver;

@@ -6,9 +6,9 @@
 use models::coordinator::group::Request;
 use sim_core::Span;
 use sim_tools::command::tools::groups::ConsumerGroups;
-use sim_tools::tools::ToolOutput;
 use sim_tools::tools::group_offsets::{DeleteGroupError, groups_deleted};
 use sim_tools::tools::groups::{describe_all, list, without_coordinator};
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::usage::{CONSUMER_GROUPS, misused};
 
 use super::offsets::{delete_offsets, reset_offsets};

@@ -1,9 +1,9 @@
 //! Shows the containers of a cluster and the nodes of its ZooKeeper.
 
 use models::World;
-use models::control::zookeeper::ZooKeeper;
 use models::message::migration::MigrationZnode;
 use models::state::slots::{Slot, Value};
+use models::state::zookeeper::ZooKeeper;
 use models::terms::ids::{BrokerId, Partition};
 use models::world::migration::MigrationView;
 use sim_core::Action;
@@ -12,10 +12,9 @@ use sim_tools::command::inspect::Containers;
 use sim_tools::command::logs::LogQuery;
 use sim_tools::command::process::ProcessChange;
 use sim_tools::deployment::{Instance, Process};
-use sim_tools::tools::ToolOutput;
 use sim_tools::tools::containers::{Container, ContainerState};
 use sim_tools::tools::dump_log::TIME;
-use sim_tools::tools::output::comma_list;
+use sim_tools::tools::output::{ToolOutput, comma_list};
 
 use crate::context::{Context, Core};
 use crate::execution::{NotModelled, refuse};

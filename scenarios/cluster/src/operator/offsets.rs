@@ -12,9 +12,11 @@ use sim_formats::names::requested;
 use sim_tools::command::tools::admin::Position;
 use sim_tools::command::tools::groups::{ConsumerGroups, ResetTarget};
 use sim_tools::command::tools::values::Scope;
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::group_offsets as text;
 use sim_tools::tools::group_offsets::{DeleteOffsetError, GroupOffsets, ResetOffsetsError};
 use sim_tools::tools::groups::GroupState;
-use sim_tools::tools::{ToolOutput, TopicPartition, group_offsets as text};
+use sim_tools::tools::output::ToolOutput;
 
 use crate::applications;
 use crate::applications::ApplicationContext;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use models::Kafka;
 use models::consensus::raft::member::Role;
-use models::message::Lane;
 use models::state::slots::{Slot, Value};
+use models::terms::Lane;
 use models::terms::ids::{Node, Offset};
 use sim_core::Action;
 use sim_tools::tools::quorum::FetchTimes;

@@ -2,20 +2,23 @@
 
 use models::World;
 use models::decisions::reassignment::difference;
-use models::message::{Code, Command};
+use models::message::Command;
+use models::terms::Code;
 use models::terms::disks::LogCommand;
-use models::terms::ids::Brokers;
+use models::terms::ids::{BrokerId, Brokers};
 use sim_core::Span;
 use sim_formats::names::{name, partition, topic};
 use sim_tools::command::tools::admin::ReassignPartitions;
 use sim_tools::command::tools::values::{FolderMove, Plan};
+use sim_tools::ids::TopicPartition;
 use sim_tools::tools::configs::Move;
+use sim_tools::tools::log_dirs;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::reassign::{
     Limits, Progress, Row, Throttles, cancel, cancel_and_clear, execute, existing, limited, list, not_cancelled,
     unknown_broker, unknown_topic, verify,
 };
 use sim_tools::tools::view::Reassignment;
-use sim_tools::tools::{BrokerId, ToolOutput, TopicPartition, log_dirs};
 
 use crate::applications::ApplicationContext;
 use crate::context::Context;

@@ -1,13 +1,15 @@
 //! The tools that find or delete records: `kafka-get-offsets`, `kafka-delete-records`.
 
 use models::World;
-use models::message::{Code, Command};
+use models::message::Command;
+use models::terms::Code;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Action, Span};
 use sim_formats::names::{partition, topic};
 use sim_tools::command::tools::admin::{DeleteRecords, GetOffsets};
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::records::{DeleteRecordsResult, delete_records};
-use sim_tools::tools::{ToolOutput, TopicPartition};
 
 use super::session::OperatorContext;
 use crate::context::Core;

@@ -1,11 +1,12 @@
 //! The state of the operator, and the access that the admin tools get to their cluster.
 
 use models::fact::Fact;
-use models::message::{Code, Command};
+use models::message::Command;
+use models::terms::Code;
 use models::terms::ids::{Node, TopicIndex};
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Op, Scratch, Span};
-use sim_formats::scenario::schema::NodeId;
+use sim_tools::ids::NodeId;
 
 use super::quorum_fetches::QuorumFetches;
 use crate::applications::ApplicationContext;

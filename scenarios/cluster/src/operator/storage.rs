@@ -1,17 +1,19 @@
 //! `kafka-storage`
 
-use models::config::Roster;
+use models::config::roster::Roster;
 use models::levels::{Feature, metadata_version};
+use models::message::Command;
 use models::message::upgrade::UpgradeCommand;
-use models::message::{Code, Command};
-use models::terms::actions::Event;
 use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
 use models::terms::ids::{ControllerId, Node};
+use models::terms::{Code, Event};
 use sim_core::Action;
-use sim_formats::scenario::schema::{NodeId, Start};
+use sim_formats::scenario::schema::Start;
 use sim_tools::command::tools::nodes::{Format, StorageVerb};
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
+use sim_tools::tools::storage;
 use sim_tools::tools::storage::{AlreadyFormatted, DirectoryKind, DirectoryState, LogDirectory};
-use sim_tools::tools::{ToolOutput, storage};
 
 use super::session::OperatorContext;
 use crate::execution::NotModelled;

@@ -2,15 +2,16 @@
 
 use models::World;
 use models::config::{PartitionConfig, Placement as Placed};
-use models::message::{Code, Command};
+use models::message::Command;
+use models::terms::Code;
 use models::terms::ids::{BrokerId, TopicIndex};
 use sim_formats::names::topic;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Topic;
 use sim_formats::scenario::settings::DELETE_TOPIC;
 use sim_tools::command::tools::admin::Topics;
-use sim_tools::tools::ToolOutput;
 use sim_tools::tools::describe::describe;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::topics::{Failure, TopicRefusal, change, create, describe_unknown, list};
 
 use super::configs::follow_settings_of;

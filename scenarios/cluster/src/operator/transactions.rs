@@ -2,18 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use models::config::TRANSACTION_STATE;
+use models::coordinator::TxnResult;
+use models::coordinator::group::assignor::Library;
 use models::coordinator::txn::{Marker, Producer, ProducerEntry};
 use models::decisions::producers::states;
+use models::library::transactional::CallResult;
 use models::terms::Header;
 use models::terms::ids::BrokerId;
 use sim_core::{Instant, Span};
-use sim_formats::internal_topics::TRANSACTION_STATE;
 use sim_formats::names;
 use sim_formats::names::{requested, responded};
 use sim_tools::command::tools::groups::TransactionVerb;
-use sim_tools::groups::Library;
-use sim_tools::tools::transactions::{HangingTransaction, ProducerState, TransactionDescription, TxnResult};
-use sim_tools::tools::{ToolOutput, TopicPartition, transactions};
+use sim_tools::ids::TopicPartition;
+use sim_tools::tools::output::ToolOutput;
+use sim_tools::tools::transactions;
+use sim_tools::tools::transactions::{HangingTransaction, ProducerState, TransactionDescription};
 
 use super::calls::SOME_TIME;
 use crate::applications::{ApplicationContext, init_transactions};
@@ -88,7 +92,7 @@ pub(crate) fn run_transactions(context: &mut dyn ApplicationContext<'_>, verb: &
         TransactionVerb::ForceTerminate { transactional_id } => {
             let timeout = Span::from_s(30);
             match init_transactions(context, Library::Java, "kafka-transactions", transactional_id, timeout)? {
-                transactions::Answer::Done => ToolOutput::default(),
+                CallResult::Done => ToolOutput::default(),
                 _ => return Err(NoOutput::Unanswered),
             }
         }

@@ -1,13 +1,15 @@
 //! `kafka-features`, and the verbs of `kafka-cluster` that remove a registration.
 
 use models::levels::{Feature, Reason, Refusal, Release, check_update};
+use models::message::Command;
 use models::message::upgrade::{UpdateFeatures, UpgradeCommand};
-use models::message::{Code, Command};
+use models::terms::Code;
 use models::terms::ids::{BrokerId, ControllerId, TopicIndex};
 use sim_formats::build::MIN_ISR;
 use sim_tools::command::tools::features::{FeatureVerb, Features};
 use sim_tools::tools::configs::Entity;
-use sim_tools::tools::{KafkaRelease, ToolOutput, features};
+use sim_tools::tools::output::ToolOutput;
+use sim_tools::tools::{KafkaRelease, features};
 
 use super::quorum::metadata_offset;
 use super::session::OperatorContext;

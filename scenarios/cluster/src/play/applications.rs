@@ -3,8 +3,9 @@
 use std::borrow::Cow;
 
 use models::rules::coordination::Rules;
-use sim_formats::scenario::event::{Event, Transacting};
+use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::{Client, Clock, Expectation, Scenario, TransactionEnd};
+use sim_tools::command::steps::Transacting;
 
 /// Returns the scenario with a script that does the work of its `Member` and `Transactional` clients.
 ///

@@ -7,12 +7,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::losses::{Fate, Missing};
 use checker::watch::Violation;
-use models::config::TimeModel;
+use models::config::{TRANSACTION_STATE, TimeModel};
 use models::terms::ids::RecordId;
 use sim_explain::causality::{Causality, Finding, Paragraph, explain};
 use sim_explain::narrate::{ReplayedTrace, short};
 use sim_formats::build::ClusterSetup;
-use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::internal_topics::GROUP_OFFSETS;
 use sim_formats::trace::{Reach, TraceFile, Violated};
 
 use super::{Options, Player, Until, bounds};

@@ -4,7 +4,8 @@ use models::terms::faults::Fault;
 use sim_formats::scenario::event::{
     BatchPart, Disk, Event, LogDirChange, LogPosition, RemovedFile, SpoiledFile, StopKind,
 };
-use sim_formats::scenario::schema::{NodeId, PartitionIndex, Scenario};
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 /// The number of partitions whose files can have a fault. It bounds the list of faults in a large cluster.
 const PARTITIONS_MAX: usize = 32;

@@ -1,10 +1,9 @@
 //! The lines that a script adds to the journal.
 
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::Player;
 use crate::Cluster;
-
 use crate::driver::Driver;
 use crate::journal::Journal;
 

@@ -3,10 +3,12 @@
 use checker::sample::strategy::Planned;
 use models::terms::disks::DirectoryChange;
 use models::terms::faults::Fault;
-use sim_formats::scenario::event::{ConsumerChange, Disk, Event, LogDirChange, StopKind};
-use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario};
+use sim_formats::scenario::event::{Disk, Event, LogDirChange, StopKind};
+use sim_formats::scenario::schema::{Client, Control, Scenario};
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::disks::DiskCommand;
+use sim_tools::command::steps::ConsumerChange;
+use sim_tools::ids::NodeId;
 
 use super::disk_offers;
 

@@ -1,12 +1,12 @@
 //! The commands of operators and clients in a script, and the lines of their output.
 
-use models::message::Code;
+use models::terms::Code;
 use sim_formats::build::alteration;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::Event;
 use sim_tools::command::Command;
-use sim_tools::tools::ToolOutput;
 use sim_tools::tools::configs::Entity;
+use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::topics::{Failure, TopicRefusal, change};
 
 use super::Player;

@@ -1,8 +1,8 @@
 //! Processes on a disk that was formatted for another cluster. The cluster rejects them, so that their nodes are down in the model.
 
-use models::terms::actions::Event as Happening;
+use models::terms::Event as Happening;
 use sim_core::Action;
-use sim_formats::scenario::schema::NodeId;
+use sim_tools::ids::NodeId;
 use sim_tools::tools::storage::inconsistent_cluster_id;
 
 use super::Player;

@@ -1,20 +1,21 @@
 //! The events of a script: the actions that execute them, and their lines.
 
-use models::broker::Stage;
-use models::control::kraft::quorum::Roster;
+use models::config::roster::Roster;
 use models::message::{Command, InitialMetadata};
 use models::rules::coordination::{Rules, UnknownProducer};
-use models::terms::actions::Event as Happening;
+use models::state::broker::Stage;
+use models::terms::Event as Happening;
 use models::terms::ids::{ClientId, Node, Partition, RecordId};
 use sim_core::{Action, Span};
 use sim_formats::build::{model_acks, partitions, span};
 use sim_formats::names;
 use sim_formats::scenario::event::{Disk, Event, StopKind};
-use sim_formats::scenario::schema::{NodeId, Start};
+use sim_formats::scenario::schema::Start;
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::Command as AnyCommand;
 use sim_tools::command::disks::DiskCommand;
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::ids::NodeId;
 
 use super::Player;
 use crate::driver::{Driver, Goal};

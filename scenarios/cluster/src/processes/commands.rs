@@ -4,11 +4,12 @@ use models::World;
 use models::terms::disks::DirectoryChange;
 use models::terms::tiered::{StoreHealth, TierCommand};
 use sim_core::Span;
-use sim_formats::scenario::schema::NodeId;
 use sim_formats::scenario::settings::CONTROLLED_SHUTDOWN;
 use sim_tools::command::disks::DiskCommand;
-use sim_tools::command::process::{DiskChange, LinkChange, Process as Named, ProcessChange, ProcessCommand};
-use sim_tools::tools::ToolOutput;
+use sim_tools::command::process::{DiskChange, LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::deployment::Process as Named;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use super::context::ProcessContext;
 use super::disks::{disk_steps, perform_steps, start_failure};
@@ -62,7 +63,7 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
         ProcessCommand::Link(LinkChange::Slow(by), from, to) => {
             let from = link_end(context.world(), from.0);
             let to = link_end(context.world(), to.0);
-            context.slow_link(from, to, (*by).min(sim_formats::build::NEVER))
+            context.slow_link(from, to, (*by).min(checker::settling::NEVER))
         }
         ProcessCommand::Between(change, from, to) => {
             let links = links_between(context.world(), from, to.as_deref());
@@ -73,7 +74,7 @@ fn perform(context: &mut dyn ProcessContext<'_>, command: &ProcessCommand) -> Re
             }
             if let LinkChange::Slow(by) = change {
                 for (from, to) in links {
-                    context.slow_link(from, to, (*by).min(sim_formats::build::NEVER));
+                    context.slow_link(from, to, (*by).min(checker::settling::NEVER));
                 }
             }
             for event in events_of(context.world(), command) {

@@ -1,10 +1,10 @@
 //! Translates the commands for files and log directories to actions of the model, and refuses those that would change nothing.
 
 use models::message::Command;
-use models::replication::Role;
 use models::state::directories::{Condition, LogDirectory};
 use models::state::log::{Index, Log, TextFile};
-use models::terms::actions::Event;
+use models::state::replica::Role;
+use models::terms::Event;
 use models::terms::disks::{
     BackupId, CheckpointFile, DirectoryChange, DirectoryIndex, DiskEvent, FileFault, LogCommand, Position, TextFault,
 };
@@ -15,7 +15,7 @@ use sim_core::words::counted_as;
 use sim_formats::names;
 use sim_tools::command::data_paths::{EPOCH_FILE, MARKER_FILE, TOPIC_ID_FILE, number_of};
 use sim_tools::command::disks::{DiskCommand, ReplicaChange};
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 use super::events::{Process, is_ending};
 use crate::driver::Driver;

@@ -5,7 +5,7 @@ use models::terms::disks::{CheckpointFile, DirectoryIndex};
 use models::terms::ids::{BrokerId, Partition};
 use sim_formats::names;
 use sim_tools::command::data_paths::{CLEANER_FILE, DataPath, EPOCH_FILE, MARKER_FILE, META_FILE, TOPIC_ID_FILE};
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 
 use super::context::ProcessContext;
 use super::disks::{directories_of, has_marker};

@@ -3,14 +3,15 @@
 use std::collections::BTreeSet;
 
 use models::World;
-use models::broker::Stage;
-use models::control::kraft::quorum::Roster;
+use models::config::roster::Roster;
+use models::state::broker::Stage;
 use models::state::slots::{Slot, Value, lanes_between};
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::ids::{BrokerId, ControllerId, Node, ServerId};
 use sim_core::Action;
-use sim_formats::scenario::schema::NodeId;
-use sim_tools::command::process::{DiskChange, LinkChange, Process as Named, ProcessChange, ProcessCommand};
+use sim_tools::command::process::{DiskChange, LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::deployment::Process as Named;
+use sim_tools::ids::NodeId;
 
 use crate::state::{life, links, tree};
 

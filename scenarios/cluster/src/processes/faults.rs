@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use models::Kafka;
 use models::state::slots::{Slot, lanes_between};
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::Node;
 use sim_core::{Instant, Span, Timed};
-use sim_formats::scenario::schema::NodeId;
+use sim_tools::ids::NodeId;
 
 /// The state of the hosts and the network around the processes of the model.
 #[derive(Clone, Debug, Default)]

@@ -7,10 +7,11 @@ use models::terms::migration::{MigrationCommand, Mode, Step};
 use models::world::migration::MigrationView;
 use sim_core::Action;
 use sim_formats::scenario::migration::EPOCH_MAX;
-use sim_formats::scenario::schema::NodeId;
-use sim_tools::command::process::{Process, ProcessChange};
+use sim_tools::command::process::ProcessChange;
 use sim_tools::command::znodes::ZnodeChange;
-use sim_tools::tools::ToolOutput;
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use crate::driver::Driver;
 use crate::execution::{NotModelled, refuse};

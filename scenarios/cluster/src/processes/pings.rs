@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 use models::World;
 use models::state::slots::lanes_between;
-use models::terms::actions::Event;
+use models::terms::Event;
 use models::terms::ids::Node;
 use sim_core::Span;
 

@@ -6,10 +6,11 @@
 
 use std::collections::BTreeSet;
 
-use models::client::Work;
 use models::message::{Command, InitialMetadata};
+use models::state::client::Work;
 use models::state::slots::Slot;
-use models::terms::{BatchTimer, BrokerId, ClientId, Event, Lane, Node, Timer};
+use models::terms::ids::{BrokerId, ClientId, Node};
+use models::terms::{BatchTimer, Event, Lane, Timer};
 use models::{Kafka, World};
 use sim_core::{Action, Span};
 

@@ -12,7 +12,7 @@ use models::terms::ids::BrokerId;
 use sim_tools::command::data_paths::{CLEANER_FILE, DataPath, META_FILE, TOPIC_ID_FILE};
 use sim_tools::command::disks::{DiskCommand, ReplicaChange};
 use sim_tools::command::file_programs::{DISK_BYTES, FileCommand, Operation};
-use sim_tools::tools::ToolOutput;
+use sim_tools::tools::output::ToolOutput;
 
 use super::context::ProcessContext;
 use super::disks::{directories_of, disk_steps, perform_steps};

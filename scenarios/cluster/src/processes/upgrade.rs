@@ -7,9 +7,9 @@ use models::message::upgrade::UpgradeCommand;
 use models::terms::ids::Node;
 use sim_core::{Action, Span};
 use sim_formats::build::process_node;
-use sim_formats::scenario::schema::NodeId;
 use sim_tools::command::process::ProcessChange;
-use sim_tools::tools::ToolOutput;
+use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
 
 use super::events::{Process, find_process, is_running};
 use super::migration;

@@ -1,7 +1,7 @@
 //! Skips the time in which a cluster does nothing but periodic work, such as heartbeats and empty fetches.
 
-use models::terms::actions::{Moment, Timer};
 use models::terms::ids::Node;
+use models::terms::{Moment, Timer};
 use models::{Kafka, World};
 use sim_core::{Instant, Span, Timed};
 

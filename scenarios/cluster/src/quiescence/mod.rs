@@ -8,18 +8,16 @@
 mod idle;
 mod suspended;
 
-use checker::settling::window;
+use checker::settling::{SettleDetector, window};
 use models::config::TimeModel;
-use models::terms::actions::{Event, Timer};
 use models::terms::ids::Node;
+use models::terms::{Event, Timer};
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Span, Timed};
-use sim_formats::build::SettleDetector;
-
-use idle::{CHECK_INTERVAL, SKIP_MIN};
-use suspended::SuspendedTimers;
 
 pub(crate) use idle::Deadlines;
+use idle::{CHECK_INTERVAL, SKIP_MIN};
+use suspended::SuspendedTimers;
 #[derive(Clone)]
 pub(crate) struct Quiescence {
     /// `None` if the owner of the cluster never waits until it has settled.

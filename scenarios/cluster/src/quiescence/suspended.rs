@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::Kafka;
 use models::message::Command;
 use models::state::slots::Slot;
-use models::terms::actions::{Event, Moment, Timer};
 use models::terms::ids::{BrokerId, Node, Partition};
+use models::terms::{Event, Moment, Timer};
 use sim_core::{Action, Instant, Op, Timed};
 
 use crate::state::leading;

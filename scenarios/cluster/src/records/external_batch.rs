@@ -2,10 +2,9 @@
 
 use models::coordinator::TxnResult;
 use models::decisions::sequence::Numbered;
-use models::message::Acks;
 use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
-use models::state::log::Batch;
 use models::terms::ids::RecordId;
+use models::terms::{Acks, Batch};
 use serde::{Deserialize, Serialize};
 use sim_core::Digest;
 

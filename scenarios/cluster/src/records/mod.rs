@@ -10,9 +10,8 @@ use models::coordinator::TxnResult;
 use models::coordinator::txn::{Marker, Producer};
 use models::decisions::sequence::Numbered;
 use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
-use models::state::log::Batch;
 use models::terms::ids::{ClientId, LeaderEpoch, Offset, RecordId};
-use models::terms::{Header, Stamp};
+use models::terms::{Batch, Header, Stamp};
 use sim_core::Instant;
 
 use crate::state::{Place, replica_log};

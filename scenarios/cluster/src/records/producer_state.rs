@@ -11,7 +11,8 @@ use models::coordinator::TxnResult;
 use models::coordinator::txn::{ProducerEntry, Version};
 use models::decisions::sequence::{BATCHES_RETAINED, Numbered, place};
 use models::message::Sequence;
-use models::state::log::{Batch, Log};
+use models::state::log::Log;
+use models::terms::Batch;
 use models::terms::ids::{LeaderEpoch, Offset, RecordId, TopicId};
 
 use crate::records::Records;

@@ -9,14 +9,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::fact::Fact;
-use models::message::{Command, Fetch, FetchResult, Lane, Msg};
-use models::replication::Role;
-use models::state::log::{Batch, Log};
+use models::message::{Command, Fetch, FetchResult, Msg};
+use models::state::log::Log;
+use models::state::replica::Role;
 use models::state::slots::Slot;
-use models::terms::actions::{Event, Timer};
 use models::terms::disks::DiskEffect;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
-use models::terms::supplied;
+use models::terms::{Batch, Event, Lane, Timer, supplied};
 use models::{Kafka, World};
 use sim_core::{Action, Instant, Op, Span, Timed};
 

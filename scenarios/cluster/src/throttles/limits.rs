@@ -1,7 +1,7 @@
 //! The settings that limit the fetches of followers.
 
 use models::config::Config;
-use models::state::log::Batch;
+use models::terms::Batch;
 use models::terms::ids::{BrokerId, Partition};
 use sim_core::Span;
 use sim_tools::tools::configs::{ClusterConfigs, Entity};

@@ -2,17 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::broker::Stage;
-use models::control::kraft::quorum::Roster;
-use models::decisions::partition_change::Choice;
+use models::config::TRANSACTION_STATE;
+use models::config::roster::Roster;
 use models::fact::Fact;
+use models::state::broker::Stage;
 use models::state::slots::Slot;
-use models::terms::actions::Event;
 use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
-use models::{Kafka, World, authority_slot};
+use models::terms::{Choice, Event};
+use models::world::authority_slot;
+use models::{Kafka, World};
 use sim_core::{Action, Op};
 use sim_explain::stream::availability::{self, Obstacle, Writes};
-use sim_formats::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use sim_formats::internal_topics::GROUP_OFFSETS;
 
 use super::{
     Election, Gone, Group, LOGS_MAX, Link, LogEnd, NodeState, PartitionFilm, PartitionState, Process, RECORDS_MAX,

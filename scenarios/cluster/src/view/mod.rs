@@ -4,36 +4,34 @@ pub mod proposal;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::config::{Config, TopicSettings, UncleanElection};
-use models::consensus::net::NodeId as Member;
+use models::World;
+use models::config::Config;
 use models::consensus::raft::member::Role as Raft;
-use models::message::Code;
 use models::message::raft::VoterKey;
 use models::metadata::{Cluster, PartitionState};
-use models::replication::Role;
 use models::rules::Switch;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Brokers, Node, Partition, RecordId, TopicIndex};
+use models::terms::members::NodeId as Member;
+use models::terms::{Code, TopicSettings, UncleanElection};
+use models::world::authority_slot;
 use models::world::migration::MigrationView;
-use models::{World, authority_slot};
 use sim_formats::build::{ClusterSetup, MIN_ISR, UNCLEAN};
 use sim_formats::names;
 use sim_tools::command::Nodes;
 use sim_tools::deployment::Process;
+use sim_tools::ids::{DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
 use sim_tools::tools;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::describe::{Filter, describe};
 use sim_tools::tools::logs::{LogRecord, PartitionLogs, ReplicaLog, Role as ToolRole};
 use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::quorum::{Quorum, VoterChangeError};
-use sim_tools::tools::release::{Dialect, KafkaRelease};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, Reassignment, TopicView};
-use sim_tools::tools::{DirectoryId, LeaderEpoch, Offset, PartitionIndex, TopicId, TopicPartition};
+use sim_tools::tools::{Dialect, KafkaRelease};
 
-use crate::state::live;
-use crate::state::{image, replica};
-
-pub use crate::state::{controlled, log};
+use crate::state::{controlled, image, live, log, replica};
 /// The source of the metadata to show.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Seen {
@@ -208,7 +206,7 @@ pub struct View<'v, 'm> {
     seen: Seen,
     given: Option<&'v ClusterConfigs>,
     /// The broker that responds with the settings. `None` is the first live one.
-    settings_source: Option<tools::BrokerId>,
+    settings_source: Option<BrokerId>,
     /// The metadata with the active reassignments, if it is not the metadata to show.
     reassignments: Option<&'v Cluster>,
     /// The only topic to show.
@@ -264,7 +262,7 @@ impl<'v, 'm> View<'v, 'm> {
     }
 
     /// Adds all settings, as this broker reports them.
-    pub fn with_settings_of(self, given: &'v ClusterConfigs, settings_source: tools::BrokerId) -> Self {
+    pub fn with_settings_of(self, given: &'v ClusterConfigs, settings_source: BrokerId) -> Self {
         Self {
             given: Some(given),
             settings_source: Some(settings_source),
@@ -294,7 +292,7 @@ impl<'v, 'm> View<'v, 'm> {
     }
 
     /// Returns the live brokers according to the metadata.
-    pub fn live_brokers(&self) -> BTreeSet<tools::BrokerId> {
+    pub fn live_brokers(&self) -> BTreeSet<BrokerId> {
         live(self.cluster()).collect()
     }
 
@@ -341,7 +339,7 @@ impl<'v, 'm> View<'v, 'm> {
 
     /// Returns all settings that differ from Kafka's defaults, as the first live broker reports them.
     fn inherited(&self, given: &ClusterConfigs, topic: &str) -> Vec<ConfigEntry> {
-        let first = || self.live_brokers().first().copied().unwrap_or(tools::BrokerId(0));
+        let first = || self.live_brokers().first().copied().unwrap_or(BrokerId(0));
         let shown = given
             .shown(topic, self.settings_source.unwrap_or_else(first))
             .into_iter();
@@ -498,6 +496,6 @@ pub fn moving(state: &PartitionState) -> Option<Reassignment> {
     })
 }
 
-pub fn brokers(ids: &Brokers) -> Vec<tools::BrokerId> {
+pub fn brokers(ids: &Brokers) -> Vec<BrokerId> {
     ids.iter().copied().collect()
 }

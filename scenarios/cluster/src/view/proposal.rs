@@ -6,11 +6,10 @@ use models::config::PlacementOrder;
 use models::decisions::placement::{Algorithm, Choose, Placer, shifted, striped};
 use models::metadata::Cluster;
 use models::terms::ids::{BrokerId, Brokers, Partition};
-use sim_tools::tools;
-use sim_tools::tools::TopicPartition;
+use sim_tools::ids::TopicPartition;
 use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::reassign::{Row, generate, too_few_brokers};
-use sim_tools::tools::release::{KafkaRelease, Release};
+use sim_tools::tools::{KafkaRelease, Release};
 
 use super::brokers;
 use crate::state::live;
@@ -34,7 +33,7 @@ pub fn proposal(
     cluster: &Cluster,
     wish: &ProposalRequest<'_>,
     choose: Choose<'_>,
-    folder: fn(tools::BrokerId) -> String,
+    folder: fn(BrokerId) -> String,
 ) -> ToolOutput {
     proposal_by_racks(cluster, wish, &BTreeMap::new(), choose, folder)
 }
@@ -45,7 +44,7 @@ pub fn proposal_by_racks(
     wish: &ProposalRequest<'_>,
     racks: &BTreeMap<BrokerId, String>,
     choose: Choose<'_>,
-    folder: impl Fn(tools::BrokerId) -> String,
+    folder: impl Fn(BrokerId) -> String,
 ) -> ToolOutput {
     let usable: Vec<BrokerId> = usable(cluster, wish.among);
     let (mut current, mut proposed): (Vec<Row>, Vec<Row>) = (Vec::new(), Vec::new());
@@ -70,9 +69,9 @@ pub fn proposal_by_racks(
 /// Returns the log directory of a live broker. The tool gets no response from other brokers.
 pub fn answering(
     cluster: &Cluster,
-    folder: impl Fn(tools::BrokerId) -> String,
-) -> impl Fn(&TopicPartition, tools::BrokerId) -> Option<String> {
-    let live: Vec<tools::BrokerId> = brokers(&live(cluster).collect());
+    folder: impl Fn(BrokerId) -> String,
+) -> impl Fn(&TopicPartition, BrokerId) -> Option<String> {
+    let live: Vec<BrokerId> = brokers(&live(cluster).collect());
     move |_, id| live.contains(&id).then(|| folder(id))
 }
 

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::config::{
-    ClientConfig, ClientKind, ConsumerConfig, Coordination, ProducerConfig, SenderConfig, TimeModel, Wants,
-};
-use models::message::Acks;
+use models::config::coordination::Coordination;
+use models::config::sender::SenderConfig;
+use models::config::{ClientConfig, ClientKind, ConsumerConfig, ProducerConfig, TimeModel, Wants};
+use models::terms::Acks;
 use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, RecordId};
 
 use super::coordination::{Applications, is_hosted, model_reset, rules};

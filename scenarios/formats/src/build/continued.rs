@@ -2,7 +2,7 @@
 
 use models::Kafka;
 use models::config::TimeModel;
-use models::settle::after_prelude;
+use models::world::settle::after_prelude;
 use sim_core::trace::Decision;
 
 use super::{Refusal, build};

@@ -3,8 +3,8 @@
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
-use models::config::coordination::{Coordinated, MemberConfig, NumberingConfig, Stop, Workload};
-use models::config::{ClientConfig, ClientKind, ConsumerConfig, Coordination, TimeModel, Wants};
+use models::config::coordination::{Coordinated, Coordination, MemberConfig, NumberingConfig, Stop, Workload};
+use models::config::{ClientConfig, ClientKind, ConsumerConfig, TRANSACTION_STATE, TimeModel, Wants};
 use models::coordinator::TxnResult;
 use models::coordinator::group::assignor::Assignor;
 use models::coordinator::group::member::Strategy;
@@ -19,8 +19,9 @@ use sim_tools::tools::java_hash::string_hash;
 
 use super::topics::{Placed, internal_topic, placed_partitions, uses_groups, uses_transactions};
 use super::{Refusal, apply_switches, byte, refuse};
-use crate::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE, plain_producer};
-use crate::scenario::schema::{Client, IN_FLIGHT_MAX, MemberStop, Reset, Scenario, Source, TransactionEnd};
+use crate::internal_topics::{GROUP_OFFSETS, plain_producer};
+use crate::scenario::producer::IN_FLIGHT_MAX;
+use crate::scenario::schema::{Client, MemberStop, Reset, Scenario, Source, TransactionEnd};
 
 /// The settings with the number of partitions of each internal topic.
 const COUNTS: [(&str, &str); 2] = [

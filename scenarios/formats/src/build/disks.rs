@@ -3,9 +3,10 @@
 use models::config::{Config, Disks};
 use models::message::Command;
 use models::terms::disks::{DirectoryIndex, LogCommand};
+use sim_tools::ids::PartitionIndex;
 
 use super::topics;
-use crate::scenario::schema::{PartitionIndex, Scenario};
+use crate::scenario::schema::Scenario;
 
 /// Returns the number of log directories, and whether the metadata log is in none of them.
 pub(super) fn of(scenario: &Scenario) -> Disks {

@@ -1,9 +1,10 @@
 //! Appends room to the configuration of a cluster. Everything in the configuration keeps its number.
 
+use models::config::roster::MEMBERS_MAX;
 use models::config::{BrokerConfig, Config, Creation, Flush, PartitionConfig, Placement, ProducerTimes};
-use models::control::kraft::quorum::roster::MEMBERS_MAX;
 use models::terms::ids::{BrokerId, Brokers, ClientId, Partition, TopicIndex};
 use sim_text::input::diagnostic::Severity;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use super::times::span;
 use super::topics::{self, Placed};
@@ -12,7 +13,7 @@ use crate::internal_topics::plain_producer;
 use crate::scenario::event::Event;
 use crate::scenario::extension::Extension;
 use crate::scenario::load::check;
-use crate::scenario::schema::{Control, NodeId, PartitionIndex, Scenario, Topic};
+use crate::scenario::schema::{Control, Scenario, Topic};
 use crate::scenario::validate::{BROKERS_MAX, PARTITIONS_MAX};
 
 /// The field of a scenario that lists the room.

@@ -3,13 +3,13 @@
 use models::config::migration::MigrationConfig;
 use models::config::{TimeModel, Times};
 use models::rules::NEWEST_WITH_ZOOKEEPER;
-use models::terms::migration::QuorumEpoch;
+use models::terms::migration::{Phase, QuorumEpoch, Step};
 use sim_core::Span;
 
 use super::coordination::is_hosted;
 use super::ensemble::has_servers;
 use super::{Refusal, refuse};
-use crate::scenario::migration::{EPOCH_MAX, Migration, Phase, Step};
+use crate::scenario::migration::{EPOCH_MAX, Migration};
 use crate::scenario::schema::{Control, Scenario, Start};
 
 /// The largest number of steps in a list.

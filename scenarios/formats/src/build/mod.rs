@@ -30,37 +30,31 @@ use checker::properties::shared::ledger;
 use checker::watch::{Violation, Watch};
 use models::config::{BrokerConfig, Config, TimeModel};
 use models::rules::Reads;
-use models::settle::settled;
 use models::state::slots::Slot;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Brokers, ControllerId, Offset, Partition, RecordId, TopicIndex};
+use models::world::settle::settled;
 use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Budget, Registered, Scratch, StepProperty};
+use sim_tools::ids::NodeId;
 
 use crate::names::{topic as topic_index, with_names};
 use crate::scenario::event::{AdminCommand, Moves};
-use crate::scenario::schema::{Clock, Control, NodeId, Scenario, Start};
+use crate::scenario::schema::{Clock, Control, Scenario, Start};
 
-pub use crate::scenario::CONSUMER_FAULTS;
-pub use checker::settling::NEVER;
-pub use checker::settling::SettleDetector;
-pub use clients::model_acks;
-pub use clients::{FRESH, Roster};
+pub use clients::{FRESH, Roster, model_acks};
 pub use coordination::{is_hosted, with_switches};
-pub use in_force::sentence;
-pub use in_force::{corrected, uncounted_losses};
+pub use in_force::{corrected, sentence, uncounted_losses};
 pub use names::{
     LeftOut, client_properties, left_out, liveness, meets_need, names, not_applicable, properties, step_properties,
 };
 pub use refusal::Refusal;
 use refusal::{apply_switches, byte, refuse};
 pub use tiers::{REMOTE_STORAGE, TIERED_BROKERS, tier_settings};
-pub use times::SETTLE_MAX;
-pub use times::span;
-pub use topics::altered;
+pub use times::{SETTLE_MAX, span};
 pub use topics::{
-    MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
+    MIN_ISR, UNCLEAN, alteration, altered, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
 };
 pub use upgrade::process_node;
 
@@ -151,7 +145,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
     let mut config = Config {
         pace,
         control: match quorum {
-            Some(_) => models::config::Control::Quorum,
+            Some(_) => models::terms::Control::Quorum,
             None => control(scenario)?,
         },
         brokers: brokers
@@ -289,7 +283,7 @@ impl ClusterSetup {
             .config
             .quorum
             .iter()
-            .flat_map(models::control::kraft::quorum::Roster::separate);
+            .flat_map(models::config::roster::Roster::separate);
         separate.find(|(_, other)| *other == id).map(|(_, id)| id)
     }
 
@@ -441,12 +435,12 @@ pub(crate) fn moves(config: &Config, topic: &str, to: &Moves) -> Vec<(Partition,
         .collect()
 }
 
-fn control(scenario: &Scenario) -> Result<models::config::Control, Refusal> {
+fn control(scenario: &Scenario) -> Result<models::terms::Control, Refusal> {
     match &scenario.control {
-        Control::Kraft { .. } | Control::KraftCombined { .. } => Ok(models::config::Control::Kraft),
+        Control::Kraft { .. } | Control::KraftCombined { .. } => Ok(models::terms::Control::Kraft),
         Control::ZooKeeper { ensemble, .. } => {
             let ensemble = byte("control", "an ensemble of", u64::from(*ensemble))?;
-            Ok(models::config::Control::ZooKeeper { ensemble })
+            Ok(models::terms::Control::ZooKeeper { ensemble })
         }
     }
 }

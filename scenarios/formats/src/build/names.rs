@@ -10,18 +10,20 @@ use checker::properties::{Checked, Entry, Liveness, Losses, PROPERTIES, no_dupli
 use checker::witness;
 use models::Kafka;
 use models::config::TimeModel;
-use models::consensus::{raft, zab};
+use models::consensus::raft::rules::Rules;
+use models::consensus::zab;
 use models::rules::{Features, PRESETS, coordination};
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use sim_core::{Registered, StepProperty};
 use sim_tools::command::Command;
 use sim_tools::command::process::{DiskChange, ProcessCommand};
+use sim_tools::command::steps::Transacting;
 
 use crate::build::coordination::{internal_topics_of, is_hosted};
 use crate::build::ensemble::has_servers;
 use crate::build::topics::uses_transactions;
 use crate::internal_topics::{GROUP_OFFSETS, has_relay};
-use crate::scenario::event::{AdminCommand, Event, Transacting};
+use crate::scenario::event::{AdminCommand, Event};
 use crate::scenario::names::{Names, SwitchName};
 use crate::scenario::nodes::has_quorum;
 use crate::scenario::producer::configured;
@@ -36,7 +38,7 @@ static WITNESS_NAMES: LazyLock<Vec<&'static str>> =
     LazyLock::new(|| witness::ALL.iter().map(|(name, _)| *name).collect());
 
 static SWITCH_WORDS: LazyLock<Vec<(&'static str, Vec<&'static str>)>> = LazyLock::new(|| {
-    let of_quorums = raft::Rules::values().into_iter().chain(zab::Rules::values());
+    let of_quorums = Rules::values().into_iter().chain(zab::Rules::values());
     Features::values()
         .into_iter()
         .chain(of_quorums)

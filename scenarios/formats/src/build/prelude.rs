@@ -5,14 +5,14 @@
 
 use checker::settling::{SettleDetector, window};
 use models::config::TimeModel;
-use models::control::kraft::quorum::Roster;
+use models::config::roster::Roster;
 use models::message::Command;
 use models::state::slots::Value;
-use models::terms::actions::{Event, Timer};
 use models::terms::ids::{Node, TopicIndex};
-use models::world::clock;
+use models::terms::{Event, Timer};
 use models::world::start_state::{self, Preparation};
-use models::{Kafka, World, latency};
+use models::world::{clock, latency};
+use models::{Kafka, World};
 use sim_core::{Action, Harmless, Instant, Latency, Offer, Span, Timed};
 
 use super::ClusterSetup;

@@ -1,16 +1,16 @@
 //! Builds the KRaft quorum of a scenario: its controllers, whether they are brokers as well, and the rules of its release.
 
+use models::config::roster::{MEMBERS_MAX, Roster};
 use models::config::{Config, TimeModel};
-use models::consensus::raft::Rules;
-use models::control::kraft::quorum::Roster;
-use models::control::kraft::quorum::roster::MEMBERS_MAX;
+use models::consensus::raft::rules::Rules;
 use models::levels::Release;
 use models::rules::{Features, ShutdownTarget, UnfenceAt};
 use models::terms::ids::{BrokerId, ControllerId};
+use sim_tools::ids::NodeId;
 
 use super::{Refusal, apply_switches, refuse};
 use crate::scenario::nodes::has_quorum;
-use crate::scenario::schema::{Control, NodeId, Scenario};
+use crate::scenario::schema::{Control, Scenario};
 
 /// The quorum, where the scenario has one. A single controller without a broker and a rack is none: it never fails.
 pub(super) fn of(scenario: &Scenario, brokers: &[(BrokerId, Features)]) -> Result<Option<Roster>, Refusal> {

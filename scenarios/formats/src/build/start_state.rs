@@ -2,13 +2,14 @@
 
 use models::config::{Config, PartitionStart};
 use models::rules::Features;
-use models::terms::actions::End;
+use models::terms::End;
 use models::terms::ids::{Partition, RecordId};
 use models::world::start_state::earlier_record;
+use sim_tools::ids::NodeId;
 
 use super::topics::{Placed, ids};
 use super::{Refusal, refuse};
-use crate::scenario::schema::{NodeId, Scenario};
+use crate::scenario::schema::Scenario;
 use crate::scenario::start_state::PartitionStart as Given;
 
 /// Adds the start state of a scenario to its partitions.

@@ -1,10 +1,11 @@
 //! The switches of each node: its preset with the changes of the scenario.
 
-use models::config::{Config, UncleanElection};
+use models::config::Config;
 use models::levels::Feature;
 use models::rules::{
     ControlPlane, ExpiredController, Features, RulesInForce, Switch, ZkWriteFencing, coordination, preset,
 };
+use models::terms::UncleanElection;
 use models::terms::ids::BrokerId;
 
 use super::ensemble::is_of_ensemble;

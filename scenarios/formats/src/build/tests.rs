@@ -4,16 +4,16 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use models::config::TimeModel;
 use models::rules::{IsrOrder, Switch};
-use models::terms::actions::Timer;
+use models::terms::Timer;
 use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, Partition, RecordId};
 use models::world::clock;
 use models::{Kafka, World};
 use sim_core::{Action, Budget, Harmless, Span, Timed};
+use sim_tools::ids::NodeId;
 
 use super::{ClusterSetup, build, names, prelude};
 use crate::scenario::load::load;
-use crate::scenario::schema::NodeId;
 
 fn built(text: &str, pace: Option<TimeModel>) -> ClusterSetup {
     let loaded = load("test.ron", text.as_bytes(), &names()).expect("the sample is valid");

@@ -1,13 +1,13 @@
 //! Builds the settings of tiered storage from those of a topic.
 
-use models::config::Config;
+use models::config::{Config, TRANSACTION_STATE};
 use models::message::Command;
 use models::terms::tiered::{RemoteStorage, TierChange, TierCommand, TierSettings};
 use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::configs::tier_refusal;
 
 use super::refusal::{Refusal, refuse};
-use crate::internal_topics::{GROUP_OFFSETS, TRANSACTION_STATE};
+use crate::internal_topics::GROUP_OFFSETS;
 use crate::names::topic as topic_index;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::AdminCommand;

@@ -1,11 +1,12 @@
 //! Builds the times of a cluster from the defaults of the preset's release and the settings of the scenario.
 
+use checker::settling::NEVER;
 use models::config::{Balance, TimeModel, Times};
 use sim_core::{Latency, Ratio, Span};
 use sim_text::input::path::Path;
 use sim_text::input::time_span::TimeSpan;
 
-use super::{NEVER, Refusal, refuse};
+use super::{Refusal, refuse};
 use crate::scenario::schema::{Client, Control, Scenario};
 use crate::scenario::settings::{Release, client_setting};
 

@@ -3,23 +3,24 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use models::config::{
-    Config, Creation, Flush, MessageFormat, PartitionConfig, TopicConfig, TopicSettings, UncleanElection,
-};
+use models::config::{Config, Creation, Flush, MessageFormat, PartitionConfig, TRANSACTION_STATE, TopicConfig};
 use models::decisions::placement::{Algorithm, Origin, Placer};
-use models::message::{Command, Election};
+use models::message::Command;
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
 use models::terms::tiered::TierSettings;
+use models::terms::{Election, TopicSettings, UncleanElection};
+use sim_tools::command::steps::Transacting;
 use sim_tools::coverage::{Class, Owner, has_class, is_listed};
+use sim_tools::ids::{NodeId, PartitionIndex};
 use sim_tools::tools::configs::{ClusterConfigs, is_dynamic, on_topics};
 use sim_tools::tools::view::{ConfigEntry, PartitionView, TopicView};
 
 use super::{Refusal, refuse};
-use crate::internal_topics::{GROUP_OFFSETS, STATE_PARTITIONS, TRANSACTION_STATE};
+use crate::internal_topics::{GROUP_OFFSETS, STATE_PARTITIONS};
 use crate::names;
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::event::{AdminCommand, ElectionKind, Event, Transacting};
-use crate::scenario::schema::{Client, Control, NodeId, PartitionIndex, Scenario, Topic};
+use crate::scenario::event::{AdminCommand, ElectionKind, Event};
+use crate::scenario::schema::{Client, Control, Scenario, Topic};
 use crate::scenario::settings::{Scope, node_setting};
 
 pub const MIN_ISR: &str = "min.insync.replicas";

@@ -9,6 +9,7 @@ use models::message::upgrade::{UpdateFeatures, UpgradeCommand};
 use models::rules::Switch;
 use models::terms::ids::{BrokerId, ControllerId, Node, TopicIndex};
 use models::terms::migration::{MigrationCommand, Step};
+use sim_tools::ids::NodeId;
 
 use super::switches::switched;
 use super::{MIN_ISR, Refusal};
@@ -16,7 +17,7 @@ use crate::names::topic as topic_index;
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::{AdminCommand, Event};
 use crate::scenario::levels::{parsed, release_of};
-use crate::scenario::schema::{Control, NodeId, Scenario};
+use crate::scenario::schema::{Control, Scenario};
 
 /// The switches of the scenario hold in each release.
 pub(super) fn releases(scenario: &Scenario) -> Result<Releases, Refusal> {

@@ -13,9 +13,12 @@ mod observed;
 mod value;
 mod verb;
 
+use sim_core::Span;
+
 pub use batch::{Batch, BatchKind, LogRecord};
 pub use client::{ClientRun, Part};
 pub use command::{Exit, ToolRun};
+pub use content::{Block, Content, Recording};
 pub use disk::{Checkpoint, Disk, EpochEntry, Fields, MetadataRecord, RecordKey};
 pub use disk_faults::{
     DiskLine, FileChange, Folder, FolderKind, NodePath, NumberedRecord, RecordCounts, SegmentListing, records_text,
@@ -25,15 +28,6 @@ pub use error::{Problem, RecordingError};
 pub use head::{Head, Mode, Version};
 pub use observed::{Observed, PartitionState};
 pub use value::{expand, shorten};
-
-use sim_core::Span;
-
-pub use crate::scenario::event::Isolation;
-pub use content::{Block, Content, Recording};
-pub use models::message::Acks;
-pub use sim_tools::command::process::Process;
-pub use sim_tools::command::{Input, ProduceResult};
-pub use sim_tools::ids::{Leader, LeaderEpoch, NodeId, Offset, TopicPartition};
 
 impl Recording {
     /// Parses a recording.

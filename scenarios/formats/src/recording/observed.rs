@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use sim_tools::command::process::Process;
+use sim_tools::deployment::Process;
 use sim_tools::ids::{Leader, LeaderEpoch, NodeId, TopicPartition, list};
 use sim_tools::tools::output::comma_list;
 

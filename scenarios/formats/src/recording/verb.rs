@@ -1,7 +1,8 @@
 //! Parses the changes of processes, disks and links in a recording (`==`).
 
 use sim_tools::command::Command;
-use sim_tools::command::process::{LinkChange, Process, ProcessChange, ProcessCommand};
+use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::deployment::Process;
 use sim_tools::ids::{NodeId, list};
 
 use super::Content;

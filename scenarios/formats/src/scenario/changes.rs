@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use models::consensus::{raft, zab};
+use models::consensus::raft::rules::Rules;
+use models::consensus::zab;
 use models::rules::{Features, coordination, preset};
 use sim_tools::coverage::{Owner, is_listed};
 
@@ -25,7 +26,7 @@ pub fn is_switch(key: &str) -> bool {
 pub fn switches() -> impl Iterator<Item = &'static str> {
     let all = Features::TABLE
         .iter()
-        .chain(raft::Rules::TABLE)
+        .chain(Rules::TABLE)
         .chain(zab::Rules::TABLE)
         .chain(coordination::Rules::TABLE);
     all.map(|(name, ..)| *name)
@@ -43,7 +44,7 @@ pub fn switch_of(scenario: &Scenario, key: &str) -> Option<String> {
 /// Returns the value that a switch has in a preset.
 pub fn switch_in(name: &str, key: &str) -> Option<String> {
     let of_nodes = preset(name)?.features.words();
-    let of_quorums = raft::Rules::of_preset(name).words().into_iter();
+    let of_quorums = Rules::of_preset(name).words().into_iter();
     let of_others = of_quorums
         .chain(zab::Rules::ALL_ON.words())
         .chain(coordination::Rules::of_preset(name).words());

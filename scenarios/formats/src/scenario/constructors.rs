@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use sim_tools::ids::NodeId;
+
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::schema::{
-    Acks, Bounds, Client, Control, Expectation, FORMAT_VERSION, Faults, NEWEST_PRESET, NodeId, PlacementOrder,
-    RackAwareness, Reset, Scenario, Start, Topic, UncleanDefault, Wants,
+    Acks, Bounds, Client, Control, Expectation, FORMAT_VERSION, Faults, NEWEST_PRESET, PlacementOrder, RackAwareness,
+    Reset, Scenario, Start, Topic, UncleanDefault, Wants,
 };
 use crate::scenario::start_state::StartState;
 

@@ -7,17 +7,16 @@ mod disks;
 
 use serde::{Deserialize, Serialize};
 use sim_text::input::time_span::TimeSpan;
-use sim_tools::command::steps::is_first;
+use sim_tools::command::steps::{ConsumerChange, Isolation, Transacting, is_first};
 use sim_tools::groups::Protocol;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::defaults::is_default;
-use crate::scenario::schema::{Acks, NodeId, PartitionIndex, Reset, Topic};
+use crate::scenario::schema::{Acks, Reset, Topic};
 
-pub use admin::AdminCommand;
-pub use admin::{ElectionKind, Moves};
+pub use admin::{AdminCommand, ElectionKind, Moves};
 pub use disks::{BatchPart, LogDirChange, LogPosition, RemovedFile, SpoiledFile};
-pub use sim_tools::command::steps::{ConsumerChange, Isolation, Transacting};
 
 /// Events happen in the order of the file. Every event except `Wait` and `Label` also takes `at: "20s"`, the earliest virtual time at
 /// which it happens. An operator's event prints what Kafka's tool prints.

@@ -217,7 +217,7 @@ mod tests {
 
     use super::*;
     use crate::scenario::event::Event;
-    use crate::scenario::syntax::ron_options;
+    use crate::scenario::layout::ron_options;
 
     #[test]
     fn all_events_are_listed_with_a_valid_example() {

@@ -4,19 +4,20 @@ use std::ops::Range;
 
 use ron::error::SpannedError;
 use serde::de::DeserializeOwned;
+use sim_core::words::truncated_list;
 use sim_text::input::diagnostic::{Diagnostic, Place};
 use sim_text::input::messages as say;
 use sim_text::input::outline::Outline;
 use sim_text::input::path::{Path, Segment};
 use sim_text::input::source::{Source, pointed};
-use sim_text::input::spelling::{did_you_mean, listed};
+use sim_text::input::spelling::did_you_mean;
 use sim_text::input::text::Text;
 use sim_text::input::time_span::TimeSpan;
 use sim_text::renamed::current_name;
 
+use super::layout::ron_options;
 use crate::scenario::event::{AdminCommand, Disk, ElectionKind, Event, StopKind};
 use crate::scenario::schema::{Acks, Client, Clock, Control, Expectation, Reset, Start};
-use crate::scenario::syntax::ron_options;
 
 /// Maximum number of field names in a help line.
 const FIELDS_SHOWN: usize = 6;
@@ -130,7 +131,7 @@ pub fn explain(fault: &Fault, source: &Source<'_>, outline: &Outline) -> Diagnos
 
 fn fields_help(word: &str, expected: &[&str]) -> Text {
     let is_current = |name: &&str| current_name(name) == *name || !expected.contains(&current_name(name));
-    let fields = listed(
+    let fields = truncated_list(
         Vec::from_iter(expected.iter().copied().filter(is_current)),
         FIELDS_SHOWN,
     );
@@ -142,7 +143,7 @@ fn fields_help(word: &str, expected: &[&str]) -> Text {
 
 fn variants_help(word: &str, kind: &str, expected: &[&str]) -> Text {
     let meant = did_you_mean(word, expected.iter().copied());
-    let names = listed(expected, usize::MAX);
+    let names = truncated_list(expected, usize::MAX);
     match (kind, meant) {
         ("Event", Some(name)) => {
             say::HELP_MEANT_LIST.with(&[("name", &name), ("list", &"events"), ("what", &"events")])
@@ -233,7 +234,7 @@ fn wrong_variant(fault: &Fault, source: &Source<'_>, word: &str, variants: &[&'s
         let problem = pointed(source, say::PARENTHESES_MISSING.with(&[("word", &word)]), span);
         return problem.help(say::HELP_PARENTHESES.with(&[("name", &word)]));
     }
-    let expected = format!("one of {}", listed(variants, FIELDS_SHOWN));
+    let expected = format!("one of {}", truncated_list(variants, FIELDS_SHOWN));
     let message = say::VALUE_WRONG.with(&[("expected", &expected), ("word", &word)]);
     let problem = pointed(source, message, span);
     match did_you_mean(word.trim_matches('"'), variants.iter().copied()) {

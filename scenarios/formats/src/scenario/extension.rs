@@ -2,8 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 use sim_text::input::time_span::TimeSpan;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
-use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
+use crate::scenario::schema::Topic;
 
 /// An addition to the configuration of a running cluster, which `sim` writes into `grown`. It is unused until a command uses it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

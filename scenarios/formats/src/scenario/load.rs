@@ -13,13 +13,14 @@ use sim_text::input::path::Path;
 use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
 
+use super::layout::ron_options;
 use crate::scenario::control_characters::control_characters;
 use crate::scenario::event::Event;
 use crate::scenario::gaps::Gaps;
 use crate::scenario::layout::{layout, line};
 use crate::scenario::names::Names;
 use crate::scenario::schema::{Control, Scenario};
-use crate::scenario::syntax::{PROBLEMS_MAX, parse, ron_options};
+use crate::scenario::syntax::{PROBLEMS_MAX, parse};
 use crate::scenario::validate::{Finding, Point, validate};
 
 /// Maximum size of a scenario file in bytes.

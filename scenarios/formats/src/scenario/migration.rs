@@ -2,12 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use models::terms::migration::{Mode, Phase, Step};
 use serde::{Deserialize, Serialize};
 use sim_tools::ids::NodeId;
 
 use super::defaults::is_default;
-
-pub use models::terms::migration::{Mode, Phase, Step};
 
 /// The largest epoch that a scenario or an operator may set.
 pub const EPOCH_MAX: u32 = models::terms::ids::COUNTER_MAX - 1;

@@ -62,5 +62,4 @@ mod topic;
 pub mod validate;
 
 pub use faults::{CONSUMER_FAULTS, RACE};
-
-pub use syntax::{PROBLEMS_MAX, ron_options};
+pub use layout::ron_options;

@@ -2,8 +2,6 @@
 
 use crate::scenario::config_value::ConfigValue;
 
-pub use sim_text::input::spelling::{Listing, UnknownName, did_you_mean, listed, unknown_name};
-
 /// The valid names of each kind.
 #[derive(Clone, Copy, Debug)]
 pub struct Names<'a> {

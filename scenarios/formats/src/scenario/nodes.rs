@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use models::config::TimeModel;
-use models::terms::{ControllerId, Fault, Node};
+use models::terms::faults::Fault;
+use models::terms::ids::{ControllerId, Node};
 use sim_tools::command::Nodes;
-use sim_tools::command::process::Process;
+use sim_tools::deployment::Process;
+use sim_tools::ids::NodeId;
 
-use crate::scenario::schema::{Control, NodeId, RackAwareness, Scenario};
+use crate::scenario::schema::{Control, RackAwareness, Scenario};
 
 impl Scenario {
     /// Returns the brokers and the dedicated controllers, with the names that commands use for them.

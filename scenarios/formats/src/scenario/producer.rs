@@ -3,8 +3,8 @@
 use models::config::sender::{Library, Settings, Stickiness};
 use models::terms::Acks;
 use sim_core::Span;
+use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::partitioner::KeyHash;
-use sim_tools::tools::release::KafkaRelease;
 
 /// Kafka's default of `max.in.flight.requests.per.connection`, and its maximum with idempotence.
 pub const IN_FLIGHT_MAX: u32 = 5;

@@ -24,12 +24,13 @@ pub const NEWEST_PRESET: &str = models::rules::NEWEST;
 /// The format version of scenario files that this build reads and writes.
 pub const FORMAT_VERSION: u32 = 1;
 
+pub use models::config::PlacementOrder;
+use sim_tools::ids::NodeId;
+
 use super::defaults::is_default;
 pub use super::faults::Faults;
 pub use super::topic::Topic;
-pub use clients::{Acks, Client, IN_FLIGHT_MAX, MemberStop, Reset, Source, TransactionEnd, Wants};
-pub use models::config::PlacementOrder;
-pub use sim_tools::ids::{NodeId, PartitionIndex};
+pub use clients::{Acks, Client, MemberStop, Reset, Source, TransactionEnd, Wants};
 
 /// A scenario is a list of these fields in parentheses. Only `name`, `control` and `brokers` are required.
 ///

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use crate::scenario::defaults::is_default;
-use crate::scenario::schema::{NodeId, PartitionIndex};
 
 /// A run can begin in an outage. `sim new scenario` writes the state of a pasted table in this form (see `docs/inputs.md`).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

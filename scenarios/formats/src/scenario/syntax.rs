@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-pub use super::layout::ron_options;
 use sim_text::input::diagnostic::{Diagnostic, Kind, MarkStyle};
 use sim_text::input::messages as say;
 use sim_text::input::outline::{Bracket, DEPTH_MAX, Flaw, Item, Node, Outline, Shape, key_of, repeated_keys};
@@ -12,6 +11,7 @@ use sim_text::input::path::{Path, Segment};
 use sim_text::input::source::{Source, pointed};
 use sim_text::input::spelling::did_you_mean;
 
+use super::layout::ron_options;
 use crate::scenario::explain::{self, Fault, Part};
 use crate::scenario::gaps::Gaps;
 use crate::scenario::schema::Scenario;

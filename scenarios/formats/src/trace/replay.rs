@@ -6,13 +6,13 @@
 //! the epoch and ISR size of a commit.
 
 use checker::watch::{Violation, Watch};
+use models::config::roster::Roster;
 use models::config::{Config, TimeModel};
-use models::control::kraft::quorum::Roster;
 use models::message::Command;
 use models::message::producing::{Record, Target, Write};
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event, Timer};
 use models::terms::ids::{Node, Partition, TopicIndex};
+use models::terms::{Event, Timer};
 use models::{Kafka, World};
 use sim_core::trace::{deed, perform};
 use sim_core::{Action, Model, Scratch};
@@ -261,7 +261,7 @@ fn exists(world: &World<'_>, action: &Action<Kafka>) -> bool {
     let in_quorum = |roster: &Roster| node == Node::Controller || roster.member(node).is_some();
     let is_migration_controller = match (action, node) {
         (Action::Environment(Event::Snapshot(_)), _) => false,
-        (Action::Environment(_), Node::Voter(id)) => config.is_migration_controller(models::terms::BrokerId(id.0)),
+        (Action::Environment(_), Node::Voter(id)) => config.is_migration_controller(models::terms::ids::BrokerId(id.0)),
         _ => false,
     };
     // With ZooKeeper servers, the keeper is no configured node, but messages between servers and brokers pass through

@@ -6,8 +6,9 @@ use sim_tools::command::process::ProcessCommand;
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::command::{Command, Words};
 use sim_tools::ids::NodeId;
+use sim_tools::tools::output::ToolOutput;
+use sim_tools::tools::pasted;
 use sim_tools::tools::view::TopicView;
-use sim_tools::tools::{ToolOutput, pasted};
 
 use crate::Machine;
 use crate::processes::Manager;

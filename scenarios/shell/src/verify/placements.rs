@@ -6,8 +6,7 @@ use sim_tools::ids::NodeId;
 use sim_tools::tools::pasted;
 use sim_tools::tools::view::TopicView;
 
-use crate::EnteredCommand;
-use crate::notes::Notes;
+use crate::notes::{EnteredCommand, Notes};
 use crate::verify::items::{self, CURRENT, Syntax};
 
 /// The brokers of a cluster without a scenario.

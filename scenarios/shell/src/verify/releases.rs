@@ -6,7 +6,7 @@
 use models::rules::{NEWEST, plane, releases};
 use sim_cluster::compare::Plane;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_tools::tools::release::KafkaRelease;
+use sim_tools::tools::KafkaRelease;
 
 /// The oldest release whose tools were recorded. Older presets print the same text.
 const OLDEST: (u32, u32) = (2, 5);

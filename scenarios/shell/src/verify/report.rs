@@ -7,7 +7,7 @@ use sim_core::words::{counted, prose_list};
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::coverage::Gap;
 
-use crate::EnteredCommand;
+use crate::notes::EnteredCommand;
 use crate::verify::compare::Difference;
 use crate::verify::judge::{Judged, Outcome};
 use crate::verify::releases;

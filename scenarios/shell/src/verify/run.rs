@@ -7,10 +7,11 @@ use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::tools::{Tool, ToolCall};
 use sim_tools::coverage::Gap;
 
+use crate::notes::EnteredCommand;
 use crate::terminal::{Pause, Terminal};
 use crate::verify::guide::{Effects, Guide};
 use crate::verify::placements::Placements;
-use crate::{EnteredCommand, Machine, Shell};
+use crate::{Machine, Shell};
 
 /// The conditions of a run, besides its cluster.
 #[derive(Clone, Copy)]

@@ -6,7 +6,8 @@ use sim_tools::command::Nodes;
 
 use super::call::{Destination, Wrapped, command_of, line, only_waits};
 use super::options::Options;
-use crate::script::{Flow, Script, Stream, refused};
+use crate::routes::Stream;
+use crate::script::{Flow, Script, refused};
 
 /// The options without a value. `-f` is one for `logs`, and names a file otherwise.
 const SWITCHES: &str = "-i -t -q -w -A --stdin --tty --quiet --rm --command --attach --force --now --wait --watch --all \

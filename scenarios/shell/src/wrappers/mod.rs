@@ -22,8 +22,9 @@ use sim_tools::tools::containers::ContainerState;
 
 pub(super) use self::call::line;
 use self::call::{Destination, Wrapped, is_shell};
-use super::script::{Flow, Script, Stream, refused};
+use super::script::{Flow, Script, refused};
 use super::state::{OpenShell, Place};
+use crate::routes::Stream;
 
 /// Programs with the command line of Docker.
 const ENGINES: [&str; 5] = ["docker", "docker-compose", "podman", "podman-compose", "nerdctl"];

@@ -4,7 +4,8 @@ use sim_tools::deployment::Process;
 
 use super::call::line;
 use super::options::Options;
-use crate::script::{Flow, Script, Stream, refused};
+use crate::routes::Stream;
+use crate::script::{Flow, Script, refused};
 
 /// The words in the names of units of brokers and controllers. Another word, as in `kafka-connect`, means another program.
 const NODE_WORDS: &str = "apache confluent kafka server broker controller kcontroller kraft node";

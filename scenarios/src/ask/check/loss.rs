@@ -10,8 +10,9 @@ use sim_formats::build::{build, left_out};
 use sim_formats::scenario::schema::Scenario;
 
 use crate::ask::Question;
+use crate::diagnosis::attribution::identify;
 use crate::diagnosis::case::{Case, checking, shortened};
-use crate::diagnosis::known::{Known, identify};
+use crate::diagnosis::known::Known;
 
 /// A run that loses an acknowledged record, and violates no selected property.
 pub struct UncheckedLoss {

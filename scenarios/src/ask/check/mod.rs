@@ -33,7 +33,7 @@ pub use outcome::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
 pub use past_known::PastKnown;
 pub use reductions::Reductions;
 use short_searches::ShortSearches;
-pub use verdict::{PropertyVerdict, Verdict, Verdicts};
+pub use verdict::{Verdict, Verdicts};
 
 /// Maximum number of properties of one search, because a set of them has 32 bits.
 const PROPERTIES_MAX: usize = 32;

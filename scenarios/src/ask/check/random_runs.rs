@@ -7,7 +7,7 @@ use std::ops::ControlFlow;
 
 use checker::exact::Question;
 use checker::explore::{Found, Plan};
-use models::terms::Fault;
+use models::terms::faults::Fault;
 
 /// The work of the symbolic search for each seed. The two take about the same time.
 const WORK_OF_SEED: u64 = 1_000_000;

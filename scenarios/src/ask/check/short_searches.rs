@@ -4,7 +4,7 @@ use std::ops::ControlFlow;
 
 use checker::exact::ExactProgress;
 use checker::explore::Found;
-use checker::properties::no_acked_loss;
+use checker::properties::{Harm, no_acked_loss};
 use models::Kafka;
 use sim_core::Registered;
 
@@ -12,7 +12,7 @@ use super::monitor::Monitor;
 use super::{AcceptedLoss, Checked};
 use crate::ask::host::Progress;
 use crate::ask::search::Search;
-use crate::diagnosis::answer::{Answer, Doubt, Extent, Harm, Origin, Outcome, Violation};
+use crate::diagnosis::answer::{Answer, Doubt, Extent, Origin, Outcome, Violation};
 use crate::diagnosis::assumptions::assumptions_of;
 use crate::diagnosis::gaps::{Gap, lacks_timeouts};
 use crate::diagnosis::judge::Judged;

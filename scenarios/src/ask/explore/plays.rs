@@ -1,7 +1,7 @@
 //! Plays a script with random faults, and keeps the plays that are worth a look.
 
 use checker::explore::{Part, Run};
-use checker::properties::no_acked_loss;
+use checker::properties::{Harm, no_acked_loss};
 use sim_cluster::play::{FailingPlay, Played, Removable, Script};
 use sim_formats::build::Refusal;
 use sim_formats::scenario::load::event_to_ron;
@@ -9,7 +9,7 @@ use sim_formats::scenario::schema::Scenario;
 
 use super::{Explored, FirstViolation, NotablePlays, Play, ViolatingRun, seeds};
 use crate::ask::search::{Findings, Search};
-use crate::diagnosis::answer::{Answer, Harm, timed};
+use crate::diagnosis::answer::{Answer, timed};
 use crate::diagnosis::witnesses::RECORD_ACKED;
 
 pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {

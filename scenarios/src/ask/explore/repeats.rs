@@ -1,6 +1,7 @@
 //! Runs some seeds a second time, for the outcomes that violate no selected property.
 
 use checker::explore::{Plan, Run, RunOutcome, Runner};
+use checker::properties::Harm;
 use sim_explorer::Options;
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Acks, Client};
@@ -8,7 +9,6 @@ use sim_formats::scenario::schema::{Acks, Client};
 use super::{Explored, seeds};
 use crate::ask::question::{Repeats, Strategy};
 use crate::ask::search::Search;
-use crate::diagnosis::answer::Harm;
 use crate::diagnosis::remaining::Remaining;
 use crate::diagnosis::survey::Survey;
 

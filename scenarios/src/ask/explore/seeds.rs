@@ -5,7 +5,7 @@ use std::sync::{Mutex, PoisonError};
 
 use checker::explore::{Found, FromState, OnViolation, Part, Plan, SeedRunner, Source, Tried, explore_source};
 use models::config::Config;
-use models::settle::settled;
+use models::world::settle::settled;
 use sim_explorer::Explorer;
 use sim_formats::build::Refusal;
 

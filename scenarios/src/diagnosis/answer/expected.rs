@@ -1,8 +1,9 @@
 //! What a user expects of an answer, and the one function that turns the two into an exit code.
 
+use checker::properties::Harm;
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 
-use super::{Answer, Cause, Doubt, Exit, Extent, Harm, Origin, Outcome, Violation};
+use super::{Answer, Cause, Doubt, Exit, Extent, Origin, Outcome, Violation};
 
 /// What a user expects of an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -62,12 +62,12 @@ impl<A> From<&SearchVerdict<A>> for SearchEnd {
     }
 }
 
-impl<S: System> From<&sim_search::Verdict<S>> for SearchEnd {
-    fn from(verdict: &sim_search::Verdict<S>) -> Self {
+impl<S: System> From<&sim_search::search::Verdict<S>> for SearchEnd {
+    fn from(verdict: &sim_search::search::Verdict<S>) -> Self {
         match verdict {
-            sim_search::Verdict::Holds => Self::Complete,
-            sim_search::Verdict::Violated { .. } => Self::Finding,
-            sim_search::Verdict::Inconclusive(_) => Self::Incomplete,
+            sim_search::search::Verdict::Holds => Self::Complete,
+            sim_search::search::Verdict::Violated { .. } => Self::Finding,
+            sim_search::search::Verdict::Inconclusive(_) => Self::Incomplete,
         }
     }
 }

@@ -24,12 +24,13 @@ pub mod text;
 pub mod timed;
 mod verdict;
 
-pub use checker::properties::Harm;
+use checker::properties::Harm;
 use sim_explorer::Bound;
 use sim_formats::scenario::schema::Scenario;
 
 use crate::diagnosis::assumptions::Assumption;
 use crate::diagnosis::gaps::Gap;
+
 pub use allowed::Allowed;
 pub use exit::Exit;
 pub use expected::{Claim, Expected, Threshold};

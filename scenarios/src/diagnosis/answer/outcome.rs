@@ -1,12 +1,12 @@
 //! One thing that can happen to a user's records, with its cause.
 
 use checker::losses::Premise;
+use checker::properties::Harm;
 use models::state::ledger::Excuse;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use sim_explorer::{Delay, Relief, Timeouts};
 use sim_formats::scenario::schema::{FailOn, Faults};
 
-use super::Harm;
 use super::allowed::Allowed;
 use super::stage::SearchStage;
 use super::story::Story;

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use models::rules::{plane, preset};
-use models::terms::{Fault, Lane, Node, Timer};
+use models::terms::faults::Fault;
+use models::terms::ids::Node;
+use models::terms::{Lane, Timer};
 use sim_core::words::{counted, joined, prose_list};
 use sim_explorer::{Delay, Relief};
 use sim_formats::build::corrected;
@@ -13,8 +15,7 @@ use sim_formats::scenario::schema::{Client, Control, Faults, Scenario};
 use sim_formats::workload::{IDEMPOTENCE, IN_FLIGHT};
 
 use crate::diagnosis::kinds::has_rack_faults;
-use crate::diagnosis::known::Status;
-pub use crate::diagnosis::known::bug_name;
+use crate::diagnosis::known::{Status, bug_name};
 
 /// Returns the noun for so many faults of a kind.
 fn noun(fault: Fault, number: u8) -> &'static str {

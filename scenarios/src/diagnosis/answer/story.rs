@@ -5,15 +5,18 @@ mod text;
 use std::collections::{BTreeMap, BTreeSet};
 
 use checker::losses::{Removal, can_read};
+use checker::properties::Harm;
 use checker::properties::{self, Kept};
-use models::broker::Stage;
 use models::config::Config;
 use models::fact::{Ending, Fact, Progress};
+use models::state::broker::Stage;
 use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
 use models::terms::disks::DiskEffect;
-use models::terms::{self, BrokerId, Choice, Node, Offset, Partition, RecordId};
-use models::{Kafka, World, authority};
+use models::terms::ids::{BrokerId, Node, Offset, Partition, RecordId};
+use models::terms::{self, Choice};
+use models::world::authority;
+use models::{Kafka, World};
 use sim_cluster::state::replica_log;
 use sim_core::trace::{Decision, perform};
 use sim_core::words::labelled_list;
@@ -22,7 +25,6 @@ use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 use sim_steps::export::fault_sentences;
 
-use super::Harm;
 use crate::diagnosis::case::Case;
 use crate::diagnosis::mark::drops_proposal;
 

@@ -9,14 +9,15 @@ mod second_line;
 
 use std::fmt;
 
-use checker::properties::no_committed_loss;
+use checker::properties::{Harm, no_committed_loss};
 use sim_core::words::counted;
 use sim_formats::scenario::schema::FailOn;
 use sim_text::input::quote::quoted;
 use sim_text::input::wrap;
 
-use super::{Answer, Claim, Exit, Expected, Extent, Harm, Origin, Outcome, Threshold, Verdict, phrases};
+use super::{Answer, Claim, Exit, Expected, Extent, Origin, Outcome, Threshold, Verdict, phrases};
 use crate::diagnosis::remaining::NO_PROMISED_LOSS;
+
 pub use comparison::{Comparison, release_title};
 
 /// The size of an ordinary answer. Short steps of its story share a line to reach it.

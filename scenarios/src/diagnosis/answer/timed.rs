@@ -10,6 +10,7 @@ pub mod text;
 
 use checker::explore::Found;
 use checker::losses::Premise;
+use checker::properties::Harm;
 use checker::watch::Violation;
 use models::config::TimeModel;
 use sim_cluster::compare::Side;
@@ -18,9 +19,10 @@ use sim_core::Failure;
 use sim_formats::scenario::schema::{Scenario, Start};
 use sim_formats::trace::TraceFile;
 
-use super::{Allowed, Cause, Harm, Outcome};
+use super::{Allowed, Cause, Outcome};
 use crate::diagnosis::case::Case;
 use crate::diagnosis::judge::Judge;
+
 pub use answers::{answer, answer_of_steps};
 use causes::{Causes, Repetitions};
 use run::{ALLOWED_LOSS, Symptom};

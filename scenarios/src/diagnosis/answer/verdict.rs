@@ -2,7 +2,9 @@
 
 use std::fmt;
 
-use super::{Answer, Cause, Doubt, Exit, Extent, Harm, Origin, Outcome, SearchEnd};
+use checker::properties::Harm;
+
+use super::{Answer, Cause, Doubt, Exit, Extent, Origin, Outcome, SearchEnd};
 
 /// The first word of an answer, in its text and in the key `answer` of its JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

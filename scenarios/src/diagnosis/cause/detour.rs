@@ -3,7 +3,7 @@
 //! A rule often only splits a step in two. A search can miss the violation then, because it is rare, although it is one step away.
 
 use checker::shrink::LenientReplay;
-use models::settle::settled;
+use models::world::settle::settled;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Scratch};

@@ -30,9 +30,11 @@ use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::TraceFile;
 
+use super::attribution::identify;
 use crate::diagnosis::case::{Case, checking};
-use crate::diagnosis::known::{Known, KnownKind, has_fix, identify, newest_preset};
+use crate::diagnosis::known::{Known, KnownKind, has_fix, newest_preset};
 use crate::diagnosis::search::{Coverage, Effort};
+
 pub use confirm::Refutation;
 use confirm::{Origin, SmallScenario};
 pub use parting::{Parting, first_step_changed_by};

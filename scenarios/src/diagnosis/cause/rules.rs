@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use models::config::Config;
-use models::consensus::{raft, zab};
+use models::consensus::raft::rules::Rules;
+use models::consensus::zab;
 use models::rules::{Features, PRESETS, coordination, is_readable, preset};
 use sim_formats::build::UNCLEAN;
 use sim_formats::scenario::changes::{RECOVERY_SWITCH, switch_of};
@@ -59,8 +60,8 @@ pub(super) fn of(scenario: &Scenario, config: &Config) -> Vec<Rule> {
         }
     };
     if config.quorum.is_some() {
-        let safe = raft::Rules::of_preset(newest).words();
-        of_others(raft::Rules::TABLE, raft::Rules::values(), safe);
+        let safe = Rules::of_preset(newest).words();
+        of_others(Rules::TABLE, Rules::values(), safe);
     }
     if config.ensemble.is_some() {
         let safe = zab::Rules::ALL_ON.words();

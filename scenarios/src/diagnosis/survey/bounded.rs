@@ -1,12 +1,14 @@
 //! Searches the runs with few delays, which have the usual losses, and counts the delays of any loss.
 
+use checker::properties::Harm;
 use checker::properties::{self, no_acked_loss, no_committed_loss};
-use models::terms::{Event, Lane, Node};
+use models::terms::ids::Node;
+use models::terms::{Event, Lane};
 use sim_core::Action;
 use sim_explorer::{Delay, DelayTrial, Hit, Levels, search_with_few_delays};
 
 use super::Survey;
-use crate::diagnosis::answer::{Harm, Outcome};
+use crate::diagnosis::answer::Outcome;
 use crate::diagnosis::case::{Case, checking};
 use crate::diagnosis::gaps::Gap;
 use crate::diagnosis::judge::Judged;

@@ -7,13 +7,14 @@ use checker::exact::{self, ExactOptions};
 use checker::properties::no_acked_loss;
 use checker::witness::{self, Reached};
 use models::Kafka;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use sim_core::trace::Decision;
 use sim_explorer::{can_cause_timeouts, prove_with_timeouts};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::{Acks, Client};
 use sim_search::engine::SearchVerdict;
-use sim_search::symbolic::{FairCycles, SymbolicProgress};
+use sim_search::symbolic::FairCycles;
+use sim_search::symbolic::limits::SymbolicProgress;
 
 use super::Survey;
 use crate::diagnosis::case::{checking, shortened};

@@ -1,15 +1,15 @@
 //! Searches on from a broken invariant to its harm, and from a harm to a run with fewer faults.
 
-use checker::properties::isr_complete;
+use checker::properties::{Harm, isr_complete};
 use models::config::TimeModel;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use sim_explorer::{Levels, Options};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::bounded::WORK;
 use super::{ALLOWABLE, EVENTS, RaceLength, Survey};
-use crate::diagnosis::answer::{Cause, FAULTS_THAT_DESTROY_DATA, Harm, Outcome};
+use crate::diagnosis::answer::{Cause, FAULTS_THAT_DESTROY_DATA, Outcome};
 use crate::diagnosis::case::{Case, checking};
 use crate::diagnosis::remaining::{NO_PROMISED_LOSS, Remaining};
 use crate::diagnosis::small::fault_count;

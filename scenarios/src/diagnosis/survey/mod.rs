@@ -20,18 +20,19 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use checker::explore::{Found, RunOutcome};
-use checker::properties::PROPERTIES;
+use checker::properties::{Harm, PROPERTIES};
 use checker::shrink::Minimal;
 use models::config::TimeModel;
 use sim_explorer::{Bound, Options, relief};
 use sim_formats::build::{ClusterSetup, meets_need};
 use sim_formats::scenario::schema::Scenario;
 
-use crate::diagnosis::answer::{Answer, Cause, Extent, Harm, Outcome, SearchStage, StageEvents};
+use crate::diagnosis::answer::{Answer, Cause, Extent, Outcome, SearchStage, StageEvents};
 use crate::diagnosis::case::{Case, checking, property_names};
 use crate::diagnosis::gaps::{Exercise, Gap};
 use crate::diagnosis::judge::{Judge, Judged};
 use crate::diagnosis::remaining::{NO_PROMISED_LOSS, Remaining};
+
 pub use exact::Proof;
 pub use races::{RaceGoal, RaceLength, Races};
 pub use remedy::price_of;

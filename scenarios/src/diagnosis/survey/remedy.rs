@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use checker::losses::Premise;
+use checker::properties::Harm;
 use models::config::TimeModel;
 use models::rules::NEWEST;
 use models::state::ledger::Excuse;
@@ -14,7 +15,7 @@ use sim_formats::scenario::schema::{Control, Scenario};
 
 use super::bounded::WORK;
 use super::{ALLOWABLE, EVENTS, RaceLength, Survey};
-use crate::diagnosis::answer::{Allowed, Cause, Harm, Outcome, Remedy};
+use crate::diagnosis::answer::{Allowed, Cause, Outcome, Remedy};
 use crate::diagnosis::case::{Case, checking, first_error};
 use crate::diagnosis::gaps::Gap;
 

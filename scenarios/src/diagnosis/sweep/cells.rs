@@ -1,7 +1,7 @@
 //! The cells of a sweep: a cluster with at most two commands and at most two faults.
 
 use models::rules::plane;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::{Control, Faults, Scenario};
 

@@ -1,6 +1,6 @@
 //! Judges the expectations in one order, which Kafka's own code has taken along a run of the model.
 
-use models::terms::RecordId;
+use models::terms::ids::RecordId;
 use sim_formats::build::ClusterSetup;
 
 use super::{Judge, ModelRun, Run};

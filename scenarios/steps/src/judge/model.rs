@@ -1,6 +1,6 @@
 //! Shows a run of the model to the judge.
 
-use models::terms::actions::Event as Environment;
+use models::terms::Event as Environment;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
 use sim_core::{Action, Enabled, Offer, Recorded, Scratch};

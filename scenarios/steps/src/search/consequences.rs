@@ -2,13 +2,14 @@
 
 use models::config::Balance;
 use models::message::Command;
-use models::replication::Role;
 use models::state::client::Work;
+use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{BatchTimer, Event, Timer};
+use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition};
-use models::terms::{Disk, Election, Fault, Lane};
-use models::{Kafka, World, authority, authority_slot};
+use models::terms::{BatchTimer, Disk, Election, Event, Lane, Timer};
+use models::world::{authority, authority_slot};
+use models::{Kafka, World};
 use sim_core::{Action, Model};
 use sim_explain::stream::View;
 

@@ -3,12 +3,12 @@
 use checker::watch::Watch;
 use models::config::ClientKind;
 use models::message::{Command, Msg};
-use models::settle::{ends_a_fault, needs_nobody};
 use models::state::client::Work;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event as Environment, Timer};
 use models::terms::ids::{BrokerId, ClientId, Node, Partition, RecordId};
 use models::terms::migration::MigrationCommand;
+use models::terms::{Event as Environment, Timer};
+use models::world::settle::{ends_a_fault, needs_nobody};
 use models::{Kafka, World};
 use sim_core::{Action, Candidate, Enabled};
 use sim_explain::stream::View;

@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 
 use models::World;
-use models::replication::{FetchState, Role};
+use models::state::replica::{FetchState, Role};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, LeaderEpoch, Partition};
 

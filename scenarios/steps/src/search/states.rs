@@ -9,9 +9,8 @@ use indexmap::IndexSet;
 use models::state::slots::Value;
 use models::{Kafka, World};
 use rustc_hash::FxBuildHasher;
-use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
-use sim_core::{Action, Scratch};
+use sim_core::{Action, ChoiceEnumerator, Scratch};
 use sim_explain::stream::{History, Observed};
 
 use super::consequences::{bytes_of_messages, is_flooded};

@@ -5,9 +5,8 @@
 
 use models::Kafka;
 use rustc_hash::FxHashMap;
-use sim_core::rng::{Purpose, Stream};
 use sim_core::trace::Decision;
-use sim_core::{Action, Seeded};
+use sim_core::{Action, Purpose, Seeded, Stream};
 use sim_explain::stream::History;
 
 use super::cursor::Cursor;

@@ -13,8 +13,6 @@ mod timers;
 
 use std::sync::LazyLock;
 
-pub use sim_explain::stream::API_NAMES;
-
 use crate::grammar::Template;
 pub use crate::header::PHRASES;
 pub use crate::timers::{NamedTimer, TIMERS};

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use models::terms::migration::Mode;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::{AdminCommand, ElectionKind};
-use sim_formats::scenario::migration::Mode;
-use sim_formats::scenario::schema::{Control, NodeId, PartitionIndex, Topic};
+use sim_formats::scenario::schema::{Control, Topic};
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use super::sentence::{Sentence, one};
 use crate::grammar::Captures;

@@ -24,5 +24,3 @@ pub mod spelling;
 pub mod text;
 pub mod time_span;
 pub mod wrap;
-
-pub use outline::outer_fields;

@@ -1,7 +1,6 @@
 //! Formats numbers for sentences.
 
 use sim_core::Span;
-pub use sim_core::words::{counted, grouped};
 
 /// Formats a time as `4.004s`, rounded down.
 pub fn seconds(time: Span) -> String {

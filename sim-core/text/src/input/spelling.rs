@@ -1,6 +1,6 @@
 //! Suggests the valid name for a misspelt word. Callers pass the valid names.
 
-pub use sim_core::words::truncated_list as listed;
+use sim_core::words::truncated_list;
 
 use crate::input::messages as say;
 use crate::input::text::Text;
@@ -69,7 +69,7 @@ pub fn unknown_name(what: &str, listing: Listing<'_>, word: &str, valid: &[&str]
         return None;
     }
     let message = say::NAME_UNKNOWN.with(&[("what", &what), ("word", &word)]);
-    let names = listed(valid, NAMES_SHOWN);
+    let names = truncated_list(valid, NAMES_SHOWN);
     let help = match (did_you_mean(word, valid.iter().copied()), listing) {
         (Some(name), Listing::Command(list)) => {
             say::HELP_MEANT_LIST.with(&[("name", &name), ("list", &list), ("what", &list)])

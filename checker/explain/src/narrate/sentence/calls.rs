@@ -1,12 +1,12 @@
 //! Describes the steps of coordinators and of their clients in words.
 
-use models::client::Work;
 use models::config::coordination::Stop;
 use models::message::Msg;
 use models::message::coordination::Call;
+use models::state::client::Work;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{CoordinatorTimer, Mark, Timer};
 use models::terms::ids::{BrokerId, Node};
+use models::terms::{CoordinatorTimer, Mark, Timer};
 use sim_core::{Action, Op};
 
 use super::StepFormatter;

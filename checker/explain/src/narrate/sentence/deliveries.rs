@@ -1,12 +1,13 @@
 //! Describes in words how a receiver handles a message.
 
-use models::consensus::raft::message::{Msg as RaftMsg, Notice};
 use models::fact::Fact;
+use models::message::raft::{Msg as RaftMsg, Notice};
 use models::message::{
-    AlterPartition, Altered, Code, EpochEnd, Fetch, FetchResult, Fetched, Msg, RequestedState, Standing, Visible,
+    AlterPartition, Altered, EpochEnd, Fetch, FetchResult, Fetched, Msg, RequestedState, Standing, Visible,
 };
 use models::state::replica::{FetchSession, Replica, Role};
 use models::state::slots::{Slot, Value};
+use models::terms::Code;
 use models::terms::ids::{BrokerEpoch, BrokerId, LeaderEpoch, Listed, Node, Offset, Partition, RecordId};
 
 use super::super::names::records;

@@ -1,9 +1,8 @@
 //! Describes in words how a broker applies metadata, and the roles that it gets.
 
-use models::metadata::DirectoryRecord;
-use models::metadata::Record;
-use models::replication::{Replica, Role};
+use models::metadata::{DirectoryRecord, Record};
 use models::rules::Truncation;
+use models::state::replica::{Replica, Role};
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Listed, Node, Partition};
 

@@ -1,13 +1,13 @@
 //! Describes the steps of a producer with the rules of a library, and those of its requests in a broker.
 
-use models::client::Work;
 use models::fact::Fact;
 use models::message::producing::{PartitionBatch, Request, Response};
-use models::message::{Acks, Command, Msg};
+use models::message::{Command, Msg};
+use models::state::client::Work;
 use models::state::sender::Sender;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{ClientId, Node, RecordId};
-use models::terms::{BatchTimer, Code, Mark, Timer};
+use models::terms::{Acks, BatchTimer, Code, Mark, Timer};
 use sim_core::{Action, Op};
 
 use super::super::names::{log_of, records};

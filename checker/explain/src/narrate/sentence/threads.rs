@@ -3,10 +3,11 @@
 use std::fmt::Display;
 
 use models::fact::Fact;
-use models::message::replication::MovedToTier;
+use models::message::MovedToTier;
 use models::state::slots::{Slot, Value};
+use models::terms::Thread;
+use models::terms::ids::{BrokerId, Node, Partition};
 use models::terms::tiered::TierCommand;
-use models::terms::{BrokerId, Node, Partition, Thread};
 
 use super::StepFormatter;
 

@@ -1,8 +1,9 @@
 //! Describes in words the messages of ZooKeeper mode: sessions, the controller's requests, controlled shutdown.
 
-use models::control::zk::Fate;
-use models::control::zookeeper::{Request, Watch, Write, ZkResponse};
-use models::message::{Code, Msg};
+use models::message::Msg;
+use models::message::zk_control::Fate;
+use models::message::zookeeper::{Request, Watch, Write, ZkResponse};
+use models::terms::Code;
 use models::terms::ids::{Listed, Node};
 
 use super::StepFormatter;

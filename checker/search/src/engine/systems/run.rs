@@ -22,7 +22,8 @@ impl Search {
     ///
     /// ```
     /// # use std::ops::ControlFlow;
-    /// # use sim_search::{Findings, Search, Steps, System};
+    /// # use sim_search::{Findings, Steps, System};
+    /// # use sim_search::search::Search;
     /// /// Counts from 0 to 999.
     /// struct Counter;
     ///

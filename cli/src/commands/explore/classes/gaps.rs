@@ -1,10 +1,10 @@
 //! What a search of Kafka's classes has not covered.
 
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use scenarios::diagnosis::answer::STEP_ENDS;
 use scenarios::diagnosis::known::unexplained_omissions;
+use sim_classes::action::Cost;
 use sim_classes::finding::Finding;
-use sim_classes::run::Cost;
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_formats::scenario::schema::Scenario;

@@ -1,5 +1,6 @@
 //! The answer of `sim explore --kafka`. Its JSON has the keys of a search of the model.
 
+use scenarios::diagnosis::answer::Exit;
 use scenarios::diagnosis::answer::text::{Line, under};
 use scenarios::diagnosis::answer::{self, Answer, Expected, Extent, Verdict, phrases};
 use scenarios::diagnosis::case::property_names;
@@ -8,6 +9,7 @@ use sim_classes::finding::{Control, Finding};
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_classes::steps::ask_model;
+use sim_core::words::{counted, grouped};
 use sim_formats::build::uncounted_losses;
 use sim_formats::scenario::schema::{FailOn, Scenario};
 use sim_text::input::quote::quoted;
@@ -18,8 +20,7 @@ use crate::answers::known::SavedViolation;
 use crate::answers::outcomes;
 use crate::args::Explore;
 use crate::classes::in_model_json;
-use crate::exit::Exit;
-use crate::process::output::{Output, counted, grouped};
+use crate::process::output::Output;
 use crate::report::{Report, each, sparse};
 
 pub struct ClassesReport<'r> {

@@ -6,12 +6,13 @@ use real::Kafka;
 use real::servers::answer::{Criteria, extent, kinds_of_exceptions, unchecked};
 use real::servers::saved::SavedStorms;
 use real::servers::{Outcome, Played, Servers, Setup};
+use scenarios::diagnosis::answer::Exit;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::Scenario;
 
 use crate::args::Explore;
 use crate::call::Call;
-use crate::exit::{CommandResult, Exit};
+use crate::exit::CommandResult;
 use crate::expected::of_flags;
 use crate::process::interrupt;
 use crate::servers::report::{EXCEPTION, ServersReport, kind};

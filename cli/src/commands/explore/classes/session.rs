@@ -11,12 +11,12 @@ use sim_classes::search::{Caller, Outcome};
 use sim_classes::untrusted::is_version;
 use sim_classes::version::Version;
 use sim_classes::{Error, steps};
+use sim_core::words::grouped;
 
 use crate::args::Explore;
 use crate::call::Call;
 use crate::exit::CallError;
 use crate::process::interrupt;
-use crate::process::output::grouped;
 use crate::process::progress::Progress;
 
 /// A finding with the file of its steps.

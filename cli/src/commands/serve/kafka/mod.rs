@@ -8,6 +8,7 @@ use std::sync::{Arc, OnceLock};
 use std::thread;
 
 use page::Simulator;
+use scenarios::diagnosis::answer::Exit;
 use serde::Serialize;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::Kind;
@@ -15,13 +16,13 @@ use wire::judge::evidence::{Claims, Flow};
 use wire::judge::verdict::Verdict;
 use wire::{Cluster, Listener, Options};
 
-use super::http::{self, JSON, PendingRequest, Request, Response};
 use super::simulated::{API, answer_api};
-use super::{PATIENCE, foreign};
+use super::{PATIENCE, foreign, http};
 use crate::answers::clients;
 use crate::args::Serve;
 use crate::call::Call;
-use crate::exit::{CallError, CommandResult, Exit};
+use crate::exit::{CallError, CommandResult};
+use crate::http::{HTML, JSON, PendingRequest, Request, Response};
 use crate::input;
 use crate::pages::language;
 use crate::process::interrupt;
@@ -219,7 +220,7 @@ fn answer(
         ("POST", "/ctl") => (TEXT, cluster.run(body)),
         ("GET", "/status") => (JSON, cluster.status().map(json)),
         ("GET", "/lost") => (JSON, cluster.lost().map(json)),
-        ("GET", "/") => (http::HTML, live.html(cluster)),
+        ("GET", "/") => (HTML, live.html(cluster)),
         ("POST", "/excerpt") => (JSON, live.excerpt(cluster, body).map(json)),
         ("POST", "/live") => (JSON, live.show(cluster).map(json)),
         _ => {

@@ -5,7 +5,8 @@ use sim_core::{Since, Span};
 use super::ServerSide;
 use crate::Context;
 use crate::consensus::zab::member::{Role, Stage};
-use crate::terms::{Node, Timer};
+use crate::terms::Timer;
+use crate::terms::ids::Node;
 
 /// Base timeout of a server without a leader, or of a leader without a quorum of followers.
 const WAIT: Span = Span::from_ms(200);

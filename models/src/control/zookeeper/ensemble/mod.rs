@@ -14,18 +14,15 @@
 //! there. Server handlers never read this slot.
 
 mod clock;
-pub mod server;
-pub mod session;
+pub(crate) mod server;
+pub(crate) mod session;
 
 use crate::config::Config;
+use crate::terms::ids::{BrokerId, Node, ServerId};
 use crate::terms::members::NodeId;
-use crate::terms::{BrokerId, Node, ServerId};
-
 pub(crate) use clock::span;
 pub use server::ServerSide;
 pub use session::SessionSide;
-
-pub use crate::state::ensemble::{Agreed, ZkServer, ZkSession};
 
 /// Returns the client id of a broker in the ensemble.
 pub(crate) fn client(config: &Config, id: BrokerId) -> NodeId {

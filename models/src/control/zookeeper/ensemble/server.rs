@@ -15,14 +15,13 @@ use crate::control::zookeeper::{ZooKeeperSide, on_quorum_restored};
 use crate::message::Msg;
 use crate::message::zab::{Content, Msg as ZabMsg, Txn, Zxid, last};
 use crate::message::zookeeper::{Order, Request};
-use crate::state::ensemble::Agreed;
+use crate::state::ensemble::{Agreed, ZkServer};
+use crate::state::slots::{Slot, Value};
 use crate::state::zookeeper::ZooKeeper;
-use crate::state::{Slot, Value};
+use crate::terms::ids::{BrokerEpoch, BrokerId, Node, ServerId};
 use crate::terms::members::NodeId;
-use crate::terms::{BrokerEpoch, BrokerId, End, Mark, Node, ServerId, Timer};
+use crate::terms::{End, Mark, Timer};
 use crate::{Context, Kafka};
-
-pub use crate::state::ensemble::ZkServer;
 
 /// Number of elections that a server without a leader can start without spending budget. The limit keeps searches finite.
 const PATIENCE: u8 = 3;

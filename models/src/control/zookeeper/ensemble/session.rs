@@ -7,18 +7,17 @@ use sim_core::{Effects, Model, Op, Since};
 
 use super::{client, node};
 use crate::consensus::net;
-use crate::consensus::zab::session::Place;
+use crate::consensus::zab::client::Place;
 use crate::consensus::zab::{self, Zab};
 use crate::message::Msg;
 use crate::message::zab::{Content, Msg as ZabMsg, Zxid};
 use crate::message::zookeeper::Order;
-use crate::state::slots::lanes;
-use crate::state::{Slot, Value};
+use crate::state::ensemble::ZkSession;
+use crate::state::slots::{Slot, Value, lanes};
+use crate::terms::ids::{BrokerId, Node, ServerId};
 use crate::terms::members::NodeId;
-use crate::terms::{BrokerId, Lane, Node, ServerId, Timer};
+use crate::terms::{Lane, Timer};
 use crate::{Context, Kafka};
-
-pub use crate::state::ensemble::ZkSession;
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     pub struct SessionSide(me: BrokerId) {

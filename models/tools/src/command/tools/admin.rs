@@ -3,8 +3,8 @@
 use clap::{ArgGroup, Args};
 
 use super::FILE;
+use super::values::Properties;
 use super::values::{self, List, PartitionPattern, Pattern, Plan};
-use crate::command::client::Properties;
 use crate::ids::{NodeId, TopicPartition};
 use crate::tools::describe::Filter;
 use crate::tools::election::ElectionType;

@@ -1,12 +1,12 @@
 //! The flags of the tools that produce and consume.
 
 use clap::Args;
-use models::message::Acks;
+use models::terms::Acks;
 
 use super::FILE;
 use super::admin::{Position, one_of};
+use super::values::Properties;
 use super::values::{self, Pattern};
-use crate::command::client::Properties;
 
 /// Maximum records of a command, and of all clients and events of a scenario together.
 pub const RECORDS_MAX: u64 = 100_000;

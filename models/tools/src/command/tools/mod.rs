@@ -77,7 +77,7 @@ pub enum Tool {
     MetadataQuorum(nodes::MetadataQuorum),
     /// Describes and changes the feature levels of the cluster.
     #[command(name = "kafka-features")]
-    Features(nodes::Features),
+    Features(features::Features),
     /// Formats the disk of a node.
     #[command(name = "kafka-storage")]
     Storage(nodes::Storage),

@@ -7,8 +7,6 @@ use crate::command::Context;
 use crate::command::files::SegmentPath;
 use crate::ids::NodeId;
 
-pub use super::features::Features;
-
 /// `kafka-log-dirs`
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
 pub struct LogDirs {

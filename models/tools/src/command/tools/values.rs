@@ -1,6 +1,6 @@
 //! Parses the values of flags, and the files that they name.
 
-use models::message::Acks;
+use models::terms::Acks;
 use regex_lite::Regex;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;

@@ -1,11 +1,12 @@
 //! All settings of a topic or a broker, for `kafka-configs --describe --all`.
 
+use models::terms::ids::BrokerId;
+
 use super::cluster::ClusterConfigs;
 use super::described::{config, synonym};
 use super::names::on_brokers;
 use super::topics::of_release;
 use super::{ConfigSource, DescribedConfig, Entity};
-use crate::ids::BrokerId;
 use crate::tools::release::Release;
 
 /// The settings of brokers, recorded for 3.7, 4.0, 4.2 and 4.4. Each line has a name, two releases, and the default.

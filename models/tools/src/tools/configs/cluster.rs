@@ -2,14 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::rules::ControlPlane;
+use models::terms::ids::BrokerId;
+
 use super::described::synonym;
-use super::names::MESSAGE_FORMAT;
-use super::names::{LIMITS, default, is_dynamic, on_brokers, on_topics};
+use super::names::{LIMITS, MESSAGE_FORMAT, default, is_dynamic, on_brokers, on_topics};
 use super::tiers::{tier_refusal, zookeeper_refusal};
 use super::topics::problem;
 use super::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
-use crate::ids::{BrokerId, TopicPartition};
-use crate::tools::release::{ControlPlane, Dialect, KafkaRelease, Release};
+use crate::ids::TopicPartition;
+use crate::tools::release::{Dialect, KafkaRelease, Release};
 use crate::tools::view::MIN_INSYNC_REPLICAS;
 
 /// Settings by name.

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use models::terms::ids::BrokerId;
+
 use super::names;
-use crate::ids::BrokerId;
 
 /// The entity whose settings a command describes or changes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

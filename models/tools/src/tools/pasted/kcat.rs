@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use models::terms::ids::BrokerId;
 use serde::Deserialize;
 
 use super::unread::{Fault, UnreadLine};
-use crate::ids::{BrokerId, PartitionIndex};
+use crate::ids::PartitionIndex;
 use crate::tools::view::{PartitionView, TopicView};
 
 /// The first key of the JSON.

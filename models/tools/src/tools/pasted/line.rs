@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use models::terms::ids::BrokerId;
+
 use super::columns::{Cell, Columns};
 use super::unread::Problem;
-use crate::ids::{BrokerId, PartitionIndex, TopicId};
+use crate::ids::{PartitionIndex, TopicId};
 use crate::tools::view::{ConfigEntry, PartitionView, Reassignment};
 
 /// A row of the table.

@@ -1,6 +1,7 @@
 //! The output of `kafka-topics` if the cluster does not respond.
 
-use crate::ids::BrokerId;
+use models::terms::ids::BrokerId;
+
 use crate::tools::output::ToolOutput;
 use crate::tools::release::{KafkaRelease, Release};
 

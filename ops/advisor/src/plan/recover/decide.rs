@@ -1,12 +1,12 @@
 //! Asks the rules of the controller which replica leads a partition after a broker has started.
 
-use models::decisions::partition_change::{Choice, PartitionChangeBuilder, default_election};
+use models::decisions::partition_change::{PartitionChangeBuilder, default_election};
 use models::decisions::reassignment::difference;
 use models::decisions::zk_election;
 use models::metadata::{Assignment, PartitionState, Recovery};
 use models::rules::{ControlPlane, Reads, Rules, RulesInForce, UncleanShutdown};
 use models::terms::ids::{BrokerId, LeaderEpoch, PartitionEpoch};
-use models::terms::{Election, UncleanElection};
+use models::terms::{Choice, Election, UncleanElection};
 
 use super::outage::{LeaderlessPartition, ShutdownKind};
 

@@ -15,18 +15,16 @@ use std::cmp::Reverse;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
-use models::decisions::partition_change::Choice;
 use models::rules::defects::MIN_ISR;
-use models::terms::UncleanElection;
+use models::terms::ids::BrokerId;
+use models::terms::{Choice, UncleanElection};
 use sim_formats::build::Refusal;
 use sim_formats::scenario::schema::Scenario;
-use sim_tools::tools::BrokerId;
 use sim_tools::tools::view::{PartitionView, TopicView};
 
 use crate::import::replicas;
 use crate::table::{allows_unclean, rows};
 use decide::Controller;
-
 pub use outage::{LeaderlessPartition, ShutdownKind};
 
 /// A broker that brings a leader back.

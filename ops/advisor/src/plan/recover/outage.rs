@@ -1,7 +1,7 @@
 //! The state of an outage: a partition without a leader, and how its brokers went down.
 
 use models::terms::UncleanElection;
-use sim_formats::scenario::schema::NodeId;
+use sim_tools::ids::NodeId;
 
 /// How the last process of a broker ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use sim_cluster::Cluster;
 use sim_cluster::view::Seen;
-use sim_cluster::{Cluster, ProcessChange};
 use sim_formats::build::{Refusal, build_session};
-use sim_formats::scenario::schema::{NodeId, PartitionIndex, Scenario, Topic};
+use sim_formats::scenario::schema::{Scenario, Topic};
 use sim_formats::scenario::start_state::{PartitionStart, StartState};
+use sim_tools::command::process::ProcessChange;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use super::decide::Controller;
 use super::outage::{LeaderlessPartition, ShutdownKind, nodes};

@@ -2,17 +2,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::Kafka;
 use models::fact::Fact;
-use models::message::{Code, Msg};
+use models::message::Msg;
 use models::state::slots::Slot;
-use models::{Kafka, authority, authority_slot};
+use models::terms::Code;
+use models::world::{authority, authority_slot};
+use sim_cluster::Cluster;
 use sim_cluster::view::Seen;
-use sim_cluster::{Cluster, ProcessChange};
 use sim_core::trace::perform;
 use sim_core::{Op, Scratch, Span};
 use sim_formats::build::{ClusterSetup, Refusal, build_session};
-use sim_formats::scenario::schema::{Client, Control, NodeId, Scenario, Topic};
+use sim_formats::scenario::schema::{Client, Control, Scenario, Topic};
 use sim_formats::scenario::settings::without_short_periods;
+use sim_tools::command::process::ProcessChange;
+use sim_tools::ids::NodeId;
 
 use super::super::{Layout, Partition};
 use super::schedule::{Plan, Reason, Round};

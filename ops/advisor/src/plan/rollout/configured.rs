@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use models::config::TimeModel;
-use models::levels::{Mode, Release};
+use models::levels::Release;
+use models::terms::migration::Mode;
 use models::world::migration::MigrationView;
 use sim_formats::build::{Refusal, build};
 use sim_formats::preset::of_release;

@@ -3,8 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use models::levels::{Levels, Mode, Release};
+use models::levels::{Levels, Release};
 use models::state::migration::MigrationState;
+use models::terms::migration::Mode;
 use sim_core::words::labelled_list;
 
 /// Everything that the inputs of a plan show.

@@ -1,6 +1,6 @@
 //! The rolling restart that all plans consist of, and the state that a cluster needs before one.
 
-use sim_text::input::spelling::listed;
+use sim_core::words::truncated_list;
 
 use super::evidence::{Evidence, Role, Selection};
 use super::procedure::{OperatorStep, Procedure};
@@ -51,7 +51,7 @@ pub(super) fn check(evidence: &Evidence, plan: &mut Procedure) {
     if !evidence.under_replicated.is_empty() {
         plan.problems.push(format!(
             "replicas of {} are not in sync",
-            listed(&evidence.under_replicated, 3)
+            truncated_list(&evidence.under_replicated, 3)
         ));
         let detail =
             "A restart would take another replica away. `sim plan restart` names the brokers that may restart now.";

@@ -1,7 +1,7 @@
 //! The steps that raise and lower feature levels. The decision of the simulated controller checks each of them.
 
 use models::levels::{Feature, Levels, Members, Reason, Refusal, Release, UpdateKind, check_update, metadata_version};
-use models::terms::ControllerId;
+use models::terms::ids::ControllerId;
 use sim_core::words::{joined, prose_list};
 use sim_tools::tools::view::MIN_INSYNC_REPLICAS;
 

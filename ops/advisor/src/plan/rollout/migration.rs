@@ -1,6 +1,6 @@
 //! Plans the rest of a migration from ZooKeeper to KRaft (KIP-866), in the order of the guide of Kafka 3.9.
 
-use models::levels::Mode;
+use models::terms::migration::Mode;
 
 use super::evidence::{Evidence, Member, Role};
 use super::procedure::{OperatorStep, Procedure};

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use models::levels::{Mode, Release};
+use models::levels::Release;
+use models::terms::migration::Mode;
 use sim_core::words::prose_list;
 
 use super::evidence::{Evidence, Member, Role, Selection};

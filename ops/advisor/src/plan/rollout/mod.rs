@@ -33,6 +33,5 @@ pub use configured::parse_release;
 pub use evidence::Evidence;
 pub use levels::summary;
 pub use migration::migration;
-pub use models::levels::Release;
 pub use procedure::{OperatorStep, Procedure, Unknown, WayBack};
 pub use upgrade::upgrade;

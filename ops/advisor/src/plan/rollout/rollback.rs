@@ -2,7 +2,7 @@
 //!
 //! Kafka's guide has neither the wait for ZooKeeper nor the check of `/controller_epoch`.
 
-use models::levels::Mode;
+use models::terms::migration::Mode;
 
 use super::evidence::{Evidence, Progress, Role};
 use super::procedure::{OperatorStep, Procedure, WayBack};

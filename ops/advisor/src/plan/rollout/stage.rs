@@ -1,7 +1,7 @@
 //! Decides how far a migration has come.
 
-use models::levels::Mode;
 use models::state::migration::MigrationState;
+use models::terms::migration::Mode;
 
 use super::evidence::{Evidence, Progress, Role};
 

@@ -1,7 +1,8 @@
 //! Plans an upgrade: first the programs of all nodes, then the levels that turn their new rules on.
 
-use models::levels::{Feature, Levels, Mode, Release, metadata_version};
+use models::levels::{Feature, Levels, Release, metadata_version};
 use models::state::migration::MigrationState;
+use models::terms::migration::Mode;
 use sim_core::words::{joined, prose_list};
 
 use super::evidence::{Evidence, Member, Role, Selection};

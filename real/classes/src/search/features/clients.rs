@@ -1,6 +1,6 @@
 //! The features of the clients' requests, compared with the brokers that handle them.
 
-use models::terms::{BrokerId, Node, Offset};
+use models::terms::ids::{BrokerId, Node, Offset};
 
 use super::{Subject, View, arrival};
 use crate::action::{Action, Api};

@@ -1,7 +1,7 @@
 //! The features of what a leader believes about its mandate and its followers.
 
 use models::fact::Stored;
-use models::terms::BrokerId;
+use models::terms::ids::BrokerId;
 
 use super::{Subject, View, metadata_of, records_for};
 use crate::action::Api;

@@ -1,7 +1,7 @@
 //! The features of what has happened to a broker. A safeguard that works leaves no mark in the state, so only the steps can show it.
 
-use models::terms::BrokerId;
 use models::terms::disks::DiskEvent;
+use models::terms::ids::BrokerId;
 
 use super::{Subject, View};
 use crate::action::{Action, Timer};

@@ -1,6 +1,6 @@
 //! The features of the messages in flight, which may have become outdated since they were sent.
 
-use models::terms::{BrokerId, Node, Offset};
+use models::terms::ids::{BrokerId, Node, Offset};
 
 use super::{Subject, View, arrival};
 use crate::action::Api;

@@ -13,7 +13,7 @@ use std::hash::{BuildHasher, Hash};
 
 use models::fact::Stored;
 use models::metadata::PartitionState;
-use models::terms::{BrokerId, Node, Partition, TopicId};
+use models::terms::ids::{BrokerId, Node, Partition, TopicId};
 use rustc_hash::FxBuildHasher;
 
 use crate::action::{Action, Api, Batches, Link, Timer};

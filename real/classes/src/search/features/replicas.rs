@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use models::fact::Stored;
 use models::state::ledger::Ledger;
-use models::terms::BrokerId;
+use models::terms::ids::BrokerId;
 
 use super::{Subject, View, records_for};
 use crate::action::Action;

@@ -2,8 +2,10 @@
 
 use sim_cluster::{NotModelled, Ticket};
 use sim_core::Span;
-use sim_formats::recording::{Block, Content, DiskLine, ProduceResult, TopicPartition};
+use sim_formats::recording::{Block, Content, DiskLine};
+use sim_tools::command::ProduceResult;
 use sim_tools::command::client::Produce;
+use sim_tools::ids::TopicPartition;
 
 use crate::run::Run;
 

@@ -1,9 +1,12 @@
 //! Changes the files of a recording about damaged disks, establishes the places of replicas, and follows the processes.
 
 use models::terms::ids::Partition;
+use sim_cluster::NotModelled;
 use sim_cluster::state::replica_log;
-use sim_cluster::{NotModelled, ProcessChange};
-use sim_formats::recording::{Content, DiskLine, FileChange, NodeId, NodePath, Process, TopicPartition};
+use sim_formats::recording::{Content, DiskLine, FileChange, NodePath};
+use sim_tools::command::process::ProcessChange;
+use sim_tools::deployment::Process;
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use super::clients::RECORD_BYTES;
 use crate::cells::{Kind, Thing};

@@ -2,7 +2,7 @@
 
 use models::state::replica::{FetchState, Role};
 use sim_cluster::state::{replica, replica_log};
-use sim_formats::recording::{NodeId, TopicPartition};
+use sim_tools::ids::{NodeId, TopicPartition};
 
 use crate::cells::{Kind, Row};
 use crate::disk_rows::{directory_row, replica_row};

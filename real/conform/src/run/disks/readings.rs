@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use models::coordinator::group::assignor::Library;
 use models::metadata::PartitionState;
 use sim_cluster::NotModelled;
 use sim_core::Span;
-use sim_formats::recording::{
-    Block, Content, DiskLine, Folder, FolderKind, Leader, NodeId, Observed, RecordCounts, TopicPartition,
-};
-use sim_tools::groups::Library;
+use sim_formats::recording::{Block, Content, DiskLine, Folder, FolderKind, Observed, RecordCounts};
+use sim_tools::ids::{Leader, NodeId, TopicPartition};
 
 use super::faults::WRONG_INDEX;
 use crate::cells::Kind;

@@ -1,13 +1,14 @@
 //! The events of brokers and of their replicas.
 
-use models::broker::{Life, Stage};
+use models::World;
 use models::fact::Fact;
 use models::metadata::{Cluster, PartitionState, Recovery};
+use models::state::broker::{Life, Stage};
 use models::state::replica::{Replica, Role as ModelRole};
-use models::terms::actions::Event as Happening;
+use models::terms::Event as Happening;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Brokers, Offset, Partition};
-use models::{World, authority};
+use models::world::authority;
 
 use super::state::{Recorder, Role};
 use crate::server_logs::event::{BrokerEvent, Event, ReplicaEvent, RoleChange, Shrink};

@@ -1,14 +1,14 @@
 //! The events of controllers, with KRaft and with ZooKeeper.
 
-use models::broker::Stage;
-use models::control::zookeeper::ZooKeeper;
+use models::World;
 use models::metadata::{BrokerState, Cluster, PartitionState, Registration};
+use models::state::broker::Stage;
 use models::state::slots::{Slot, Value};
-use models::terms::TopicSettings;
-use models::terms::actions::Event as Happening;
+use models::state::zookeeper::ZooKeeper;
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
 use models::terms::members::NodeId as MemberId;
-use models::{World, authority};
+use models::terms::{Event as Happening, TopicSettings};
+use models::world::authority;
 
 use super::brokers::is_abrupt;
 use super::state::{Member, Recorder};

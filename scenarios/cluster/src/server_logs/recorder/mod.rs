@@ -7,13 +7,15 @@ mod state;
 
 use models::fact::Fact;
 use models::state::slots::{Slot, Value};
-use models::terms::actions::{Event as Happening, Timer};
 use models::terms::ids::{BrokerId, Node};
+use models::terms::{Event as Happening, Timer};
+use models::world::authority_slot;
 use models::world::migration::MigrationView;
-use models::{Kafka, World, authority_slot};
+use models::{Kafka, World};
 use sim_core::{Action, Op, Timed};
 
 use crate::server_logs::event::{Event, KraftEvent, ServerEvent};
+
 pub use state::Recorder;
 
 impl Recorder {

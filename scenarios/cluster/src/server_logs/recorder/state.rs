@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use models::broker::Stage;
 use models::coordinator::group::Phase;
 use models::metadata::Cluster;
+use models::state::broker::Stage;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::{BrokerId, Brokers, LeaderEpoch, Partition};
 

@@ -5,8 +5,8 @@ use models::metadata::{PartitionState, Recovery};
 use models::terms::ids::{BrokerId, Partition, TopicIndex};
 use sim_core::words::joined;
 use sim_tools::command::logs::LogName;
+use sim_tools::ids::{DirectoryId, TopicId};
 use sim_tools::tools::files::calendar_time;
-use sim_tools::tools::{DirectoryId, TopicId};
 
 /// The facts about a cluster that its lines mention.
 pub struct Deployment<'d> {

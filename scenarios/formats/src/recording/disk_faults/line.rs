@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
+use models::coordinator::group::assignor::Library;
 use sim_tools::command::ProduceResult;
-use sim_tools::groups::Library;
 use sim_tools::ids::{Leader, NodeId, TopicPartition};
 
 use super::files::{FileChange, NodePath};

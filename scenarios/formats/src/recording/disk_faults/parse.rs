@@ -1,6 +1,6 @@
 //! Parses a line of a recording about damaged disks.
 
-use sim_tools::groups::Library;
+use models::coordinator::group::assignor::Library;
 use sim_tools::ids::{Leader, NodeId, list};
 
 use super::line::{DiskLine, RecordCounts};

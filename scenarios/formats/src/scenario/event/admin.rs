@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use models::terms::migration::Mode;
 use serde::{Deserialize, Serialize};
 use sim_tools::command::steps::is_first;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::migration::Mode;
-use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
+use crate::scenario::schema::Topic;
 
 /// An operator command in the list `admin` of the fault budget. It happens at most once, at a moment that the search chooses. With
 /// `RestartAs` and the commands below it, a search explores an upgrade (see `docs/scenarios.md#search-an-upgrade`).

@@ -1,11 +1,11 @@
 //! Converts the events of consumers and transactional producers to commands.
 
 use sim_tools::command::client::ClientCommand;
+use sim_tools::command::steps::{Isolation, Transacting};
 use sim_tools::groups::Protocol;
 
-use super::{Event, Isolation, Transacting};
-use crate::scenario::schema::Client;
-use crate::scenario::schema::Reset;
+use super::Event;
+use crate::scenario::schema::{Client, Reset};
 
 impl Event {
     /// Returns the action of a consumer or of a transactional producer that the event stands for, with its sentence in the journal.

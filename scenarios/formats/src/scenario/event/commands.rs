@@ -8,17 +8,17 @@ use serde_json::json;
 use sim_core::Span;
 use sim_tools::command::client::{ClientCommand, Produce};
 use sim_tools::command::disks::{DiskCommand, ReplicaChange};
-use sim_tools::command::lines;
-use sim_tools::command::process::{DiskChange, LinkChange, Process, ProcessChange, ProcessCommand};
-use sim_tools::command::{Command, Words};
-use sim_tools::tools::TopicPartition;
+use sim_tools::command::process::{DiskChange, LinkChange, ProcessChange, ProcessCommand};
+use sim_tools::command::{Command, Words, lines};
+use sim_tools::deployment::Process;
+use sim_tools::ids::{NodeId, PartitionIndex, TopicPartition};
 use sim_tools::tools::output::comma_list;
 use sim_tools::tools::partitioner::partition_of_key;
 
 use super::disks::directory_index;
 use super::{Disk, ElectionKind, Event, StopKind};
 use crate::scenario::config_value::ConfigValue;
-use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
+use crate::scenario::schema::Topic;
 
 impl Event {
     /// Returns the changes of processes, disks and links that the event stands for.

@@ -10,8 +10,7 @@ use sim_tools::ids::PartitionIndex;
 
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::defaults::is_default;
-
-pub use crate::scenario::producer::IN_FLIGHT_MAX;
+use crate::scenario::producer::IN_FLIGHT_MAX;
 
 /// A client runs independently of the script.
 ///

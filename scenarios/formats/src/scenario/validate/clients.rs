@@ -3,11 +3,11 @@
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
 use sim_tools::groups::Protocol;
-use sim_tools::tools::release::KafkaRelease;
+use sim_tools::tools::KafkaRelease;
 
 use super::{Finding, Judge, error, meant, name_list, topics, warning};
-use crate::scenario::producer::configured;
-use crate::scenario::schema::{Acks, Client, IN_FLIGHT_MAX};
+use crate::scenario::producer::{IN_FLIGHT_MAX, configured};
+use crate::scenario::schema::{Acks, Client};
 use crate::scenario::settings::{RACK_AWARE, SELECTOR};
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {

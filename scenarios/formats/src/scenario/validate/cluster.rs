@@ -1,13 +1,15 @@
 //! Validates the cluster: name, format, preset, control plane, nodes, and switches.
 
+use sim_core::words::truncated_list;
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
-use sim_text::input::spelling::{Listing, listed};
+use sim_text::input::spelling::Listing;
+use sim_tools::ids::NodeId;
 
 use super::{Finding, Judge, error};
 use crate::scenario::names::switch_value;
 use crate::scenario::nodes::has_quorum;
-use crate::scenario::schema::{Control, FORMAT_VERSION, NEWEST_PRESET, NodeId};
+use crate::scenario::schema::{Control, FORMAT_VERSION, NEWEST_PRESET};
 
 /// Maximum length of a scenario's name.
 const NAME_LEN_MAX: usize = 80;
@@ -188,7 +190,7 @@ fn switches(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
         let value = switch_value(value);
         if !switch.values.contains(&value.as_str()) {
             let message = say::SWITCH_VALUE.with(&[("word", word), ("value", &value)]);
-            let help = say::HELP_ONE_OF.with(&[("names", &listed(switch.values, usize::MAX))]);
+            let help = say::HELP_ONE_OF.with(&[("names", &truncated_list(switch.values, usize::MAX))]);
             findings.push(error(path, message).help(help));
         }
     }

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use models::coordinator::group::assignor::Assignor;
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
 use sim_tools::command::Command;
-use sim_tools::groups::Assignor;
+use sim_tools::command::steps::Transacting;
 use sim_tools::groups::Protocol;
 
 use super::{Finding, Judge, error, meant, topics};
-use crate::scenario::event::{Event, Transacting};
+use crate::scenario::event::Event;
 use crate::scenario::schema::{Client, Scenario};
 
 pub(super) fn check(judge: &Judge<'_>, event: &Event, path: &Path, findings: &mut Vec<Finding>) {

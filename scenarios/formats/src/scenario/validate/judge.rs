@@ -1,21 +1,21 @@
 //! The input of all checks, and the checks of names that all of them share.
 
 use std::cell::OnceCell;
-use std::collections::BTreeMap;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use sim_core::words::truncated_list;
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
-use sim_text::input::spelling::{Listing, did_you_mean, listed, unknown_name};
+use sim_text::input::spelling::{Listing, did_you_mean, unknown_name};
 use sim_text::input::text::Text;
+use sim_tools::ids::NodeId;
 
-use super::finding::Finding;
-use super::finding::error;
+use super::finding::{Finding, error};
 use crate::scenario::gaps::Gaps;
 use crate::scenario::names::Names;
 use crate::scenario::nodes::has_quorum;
 use crate::scenario::resolved::Size;
-use crate::scenario::schema::{Control, NodeId, Scenario};
+use crate::scenario::schema::{Control, Scenario};
 
 /// Maximum number of names in a message.
 pub(super) const NAMES_SHOWN: usize = 8;
@@ -126,7 +126,7 @@ impl<'a> Judge<'a> {
 /// Formats a list of nodes as `brokers 1, 2, 3` or `broker 1`.
 pub(super) fn node_list(word: &str, nodes: &[impl std::fmt::Display]) -> String {
     let plural = if nodes.len() == 1 { "" } else { "s" };
-    format!("{word}{plural} {}", listed(nodes, NAMES_SHOWN))
+    format!("{word}{plural} {}", truncated_list(nodes, NAMES_SHOWN))
 }
 
 /// Formats a list of names as `topics `a`, `b`` or `topic `a``.

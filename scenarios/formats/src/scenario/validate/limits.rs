@@ -19,7 +19,7 @@ pub const PARTITIONS_MAX: u64 = 4_000;
 /// Maximum replicas of all assignments together.
 pub const REPLICAS_MAX: u64 = PARTITIONS_MAX * BROKERS_MAX;
 
-pub use sim_tools::command::tools::clients::RECORDS_MAX;
+use sim_tools::command::tools::clients::RECORDS_MAX;
 
 /// Maximum events of a script.
 pub const EVENTS_MAX: u64 = 10_000;

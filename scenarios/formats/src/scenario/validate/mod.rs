@@ -16,7 +16,7 @@ mod upgrade;
 
 use std::cell::OnceCell;
 
-use sim_text::input::numbers::counted;
+use sim_core::words::counted;
 use sim_text::input::path::Path;
 
 use crate::scenario::gaps::Gaps;
@@ -28,7 +28,7 @@ pub(super) use finding::error;
 use finding::warning;
 pub use finding::{Finding, Point};
 use judge::{Judge, meant, name_list, node_list};
-pub use limits::{BROKERS_MAX, CONTROLLERS_MAX, ELEMENTS_MAX, EVENTS_MAX, PARTITIONS_MAX, RECORDS_MAX, REPLICAS_MAX};
+pub use limits::{BROKERS_MAX, CONTROLLERS_MAX, ELEMENTS_MAX, EVENTS_MAX, PARTITIONS_MAX, REPLICAS_MAX};
 pub use topics::is_topic_name;
 
 /// The warning about a file with `earlier_model: true`.

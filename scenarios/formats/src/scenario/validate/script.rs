@@ -7,12 +7,13 @@ use sim_text::input::messages as say;
 use sim_text::input::path::Path;
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::disks::DiskCommand;
+use sim_tools::ids::NodeId;
 
 use super::finding::finding;
 use super::{Finding, Judge, clients, consumers, error, settings, topics, warning};
 use crate::scenario::event::{AdminCommand, Disk, Event, Moves, StopKind};
 use crate::scenario::nodes::has_quorum;
-use crate::scenario::schema::{Acks, Client, Clock, Control, NodeId, Start};
+use crate::scenario::schema::{Acks, Client, Clock, Control, Start};
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     let mut lives = ProcessStates::of(judge);

@@ -4,9 +4,10 @@ use std::fmt::Display;
 
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use super::{Finding, Judge, error, node_list, topics};
-use crate::scenario::schema::{NodeId, PartitionIndex, Start, Topic};
+use crate::scenario::schema::{Start, Topic};
 use crate::scenario::start_state::PartitionStart;
 
 pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {

@@ -4,9 +4,10 @@ use std::fmt::Display;
 
 use sim_text::input::messages as say;
 use sim_text::input::path::Path;
+use sim_tools::ids::{NodeId, PartitionIndex};
 
 use super::{Finding, Judge, counted, error, meant, name_list, settings, warning};
-use crate::scenario::schema::{NodeId, PartitionIndex, Topic};
+use crate::scenario::schema::Topic;
 
 /// Maximum length of a topic's name (Kafka: `Topic.MAX_NAME_LENGTH`).
 const NAME_LEN_MAX: usize = 249;

@@ -4,16 +4,18 @@ use std::collections::BTreeMap;
 
 use models::levels::gates::open_gates;
 use models::levels::{Feature, Release, metadata_version};
+use models::terms::migration::{Mode, Step};
+use sim_core::words::truncated_list;
 use sim_text::input::path::Path;
-use sim_text::input::spelling::{Listing, listed};
+use sim_text::input::spelling::Listing;
+use sim_tools::ids::NodeId;
 
 use super::{Finding, Judge, error, warning};
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::event::AdminCommand;
 use crate::scenario::levels::{AUTO_JOIN, parsed, release_of};
-use crate::scenario::migration::{Mode, Step};
 use crate::scenario::nodes::has_quorum;
-use crate::scenario::schema::{Control, NodeId};
+use crate::scenario::schema::Control;
 
 const NEEDS_KRAFT: &str = "releases and feature levels can change only with KRaft, and this cluster has ZooKeeper";
 const NEEDS_MIGRATION: &str = "a node can change its mode only in a scenario with `migration`";
@@ -167,7 +169,7 @@ pub(super) fn command(judge: &Judge<'_>, command: &AdminCommand, path: &Path, fi
                     path.child("release"),
                     format!("there is no release `{release}` with KRaft"),
                 );
-                findings.push(finding.help(format!("the releases are {}", listed(Release::ALL, usize::MAX))));
+                findings.push(finding.help(format!("the releases are {}", truncated_list(Release::ALL, usize::MAX))));
             }
         }
         AdminCommand::UpgradeFeatures { to } | AdminCommand::DowngradeFeatures { to } => {

@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-use models::terms::{BrokerId, Choice, RecordId};
+use models::terms::Choice;
+use models::terms::ids::{BrokerId, RecordId};
 use serde::{Serialize, Serializer};
 use sim_core::words::{labelled_list, plural};
 

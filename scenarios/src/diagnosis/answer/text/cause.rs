@@ -3,11 +3,10 @@
 use std::fmt;
 
 use super::Line;
-use crate::diagnosis::answer::phrases::bug_name;
 use crate::diagnosis::answer::{Allowed, Cause, Outcome};
 use crate::diagnosis::attribution::rival_of;
 use crate::diagnosis::case::Case;
-use crate::diagnosis::known::Status;
+use crate::diagnosis::known::{Status, bug_name};
 
 const SUSPECTED: &str = "a suspected Kafka bug, not reported or fixed";
 

@@ -1,13 +1,15 @@
 //! Words what a search has covered: the verdict without a finding, the effort, the assumptions and the warnings.
 
 use checker::properties;
-use models::terms::Fault;
+use checker::properties::Harm;
+use models::terms::faults::Fault;
 use sim_core::words::{counted, grouped, labelled_list, plural, prose_list};
 
 use super::Line;
-use crate::diagnosis::answer::{Answer, Cause, Extent, Harm, Origin, Outcome, SearchStage, phrases};
+use crate::diagnosis::answer::{Answer, Cause, Extent, Origin, Outcome, SearchStage, phrases};
 use crate::diagnosis::assumptions::Assumption;
 use crate::diagnosis::gaps::Gap;
+use crate::diagnosis::known::bug_name;
 use crate::diagnosis::small::fault_count;
 
 /// Limits a verdict if lagging followers would lose a record.
@@ -163,7 +165,7 @@ impl Answer {
     /// Returns the known bugs for which the faults suffice, although no search has found their loss.
     pub fn open_bugs(&self) -> Vec<String> {
         let name = |gap: &Gap| match gap {
-            Gap::NotRuledOut(bug) => Some(phrases::bug_name(bug)),
+            Gap::NotRuledOut(bug) => Some(bug_name(bug)),
             _ => None,
         };
         self.gaps.iter().filter_map(name).collect()

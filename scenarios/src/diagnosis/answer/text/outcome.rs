@@ -1,11 +1,12 @@
 //! Words one outcome: what the faults can do, and the steps that lead there.
 
+use checker::properties::Harm;
 use checker::properties::{self, Kept};
 use sim_core::words::prose_list;
 use sim_text::input::wrap;
 
 use super::{COLUMNS_MAX, Line};
-use crate::diagnosis::answer::{Allowed, Cause, Harm, NO_EXCEPTION, Outcome, STEP_ENDS, phrases};
+use crate::diagnosis::answer::{Allowed, Cause, NO_EXCEPTION, Outcome, STEP_ENDS, phrases};
 
 impl Outcome {
     fn kept(&self) -> Option<Kept> {

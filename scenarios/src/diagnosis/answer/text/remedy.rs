@@ -3,8 +3,8 @@
 use sim_core::words::{labelled_list, plural, prose_list};
 
 use super::{Line, noun};
-use crate::diagnosis::answer::phrases::{self, bug_name};
-use crate::diagnosis::answer::{Answer, Outcome};
+use crate::diagnosis::answer::{Answer, Outcome, phrases};
+use crate::diagnosis::known::bug_name;
 
 impl Answer {
     pub(super) fn remedy_line(&self, head: Option<&Outcome>) -> Option<Line> {

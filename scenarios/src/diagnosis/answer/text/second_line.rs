@@ -2,12 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use models::terms::Fault;
+use checker::properties::Harm;
+use models::terms::faults::Fault;
 use sim_core::words::prose_list;
 use sim_text::renamed::current_name;
 
 use super::noun;
-use crate::diagnosis::answer::{Answer, Extent, Harm, Origin, Outcome, phrases};
+use crate::diagnosis::answer::{Answer, Extent, Origin, Outcome, phrases};
 use crate::diagnosis::gaps::Gap;
 
 impl Answer {

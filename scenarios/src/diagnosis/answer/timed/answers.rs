@@ -1,6 +1,7 @@
 //! Makes an answer of the outcomes of a single run.
 
-use sim_cluster::play::{Ended, Played, Until};
+use sim_cluster::Ended;
+use sim_cluster::play::{Played, Until};
 use sim_formats::scenario::schema::Scenario;
 
 use super::text::cut_short;

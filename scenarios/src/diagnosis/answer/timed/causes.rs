@@ -4,12 +4,13 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 
 use checker::explore::Found;
+use checker::properties::Harm;
 use checker::watch::Violation;
 use sim_core::Failure;
 use sim_formats::scenario::schema::{Expectation, Scenario};
 
 use super::run::{Repeat, Run, Symptom};
-use crate::diagnosis::answer::{Cause, Harm, Outcome};
+use crate::diagnosis::answer::{Cause, Outcome};
 use crate::diagnosis::attribution::likeliest;
 use crate::diagnosis::known::{self, Known, KnownKind};
 use crate::diagnosis::mark::{Mark, marks_in};

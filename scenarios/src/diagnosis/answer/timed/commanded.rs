@@ -3,9 +3,11 @@
 //! Such a trace has a relay, and names the one property of its failure. Commands send its records, which `no-sent-loss` and
 //! `no-duplicate` do not see. If no single step violates the property, the trace goes on until the cluster has settled.
 
-use models::message::{Acks, Command};
-use models::terms::Node;
-use models::{Kafka, World, authority};
+use models::message::Command;
+use models::terms::Acks;
+use models::terms::ids::Node;
+use models::world::authority;
+use models::{Kafka, World};
 use sim_cluster::state::log;
 use sim_core::Action;
 use sim_core::trace::Decision;

@@ -11,9 +11,9 @@ use sim_cluster::Outage;
 use sim_core::trace::Decision;
 use sim_core::{Action, Span};
 use sim_formats::build::ClusterSetup;
-use sim_formats::recording::TopicPartition;
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::Scenario;
+use sim_tools::ids::TopicPartition;
 
 use crate::diagnosis::known::{self, Known};
 

@@ -1,26 +1,27 @@
 //! A run that has ended, and what is wrong in it.
 
 use checker::losses::{Acknowledged, Premise, Reason, premise};
+use checker::properties::Harm;
 use checker::properties::shared::{Quiet, ledger};
 use checker::watch::{Checked, Violation};
 use models::config::TimeModel;
 use models::rules::RecoveryStrategy;
-use models::settle::next_harmless;
 use models::state::ledger::Excuse;
 use models::state::slots::{Slot, Value};
-use models::terms::{Offset, RecordId};
+use models::terms::ids::{Offset, RecordId};
+use models::world::settle::next_harmless;
 use models::{Kafka, World};
 use sim_cluster::external::is_internal;
 use sim_cluster::irregularities::{Irregularity, IrregularityKind};
 use sim_cluster::losses::{Loss, State, losses};
-use sim_cluster::play::{ClientViolation, Ended, Played};
-use sim_cluster::{Cluster, Observer};
+use sim_cluster::play::{ClientViolation, Played};
+use sim_cluster::{Cluster, Ended, Observer};
 use sim_core::trace::Decision;
 use sim_core::{Recorded, Scratch};
 use sim_formats::build::{ClusterSetup, build};
 use sim_formats::scenario::schema::{Faults, Scenario};
 
-use crate::diagnosis::answer::{Allowed, Cause, Harm, Outcome};
+use crate::diagnosis::answer::{Allowed, Cause, Outcome};
 use crate::diagnosis::remaining::NO_PROMISED_LOSS;
 
 pub(super) const ALLOWED_LOSS: &str = "no-acked-loss";
@@ -323,7 +324,7 @@ fn of_irregularity(irregularity: &Irregularity) -> Option<Outcome> {
 
 /// Returns the cause if `unclean.recovery.strategy=none` leaves this partition to an operator.
 fn of_manual_recovery(world: &World<'_>, name: &str) -> Option<Cause> {
-    let mut partitions = models::authority(world).partitions();
+    let mut partitions = models::world::authority(world).partitions();
     let (_, state) = partitions.find(|(partition, _)| partition.to_string() == name)?;
     let is_manual = world.config().controller.unclean_recovery_strategy == RecoveryStrategy::Manual;
     (is_manual && state.isr.is_empty() && state.elr.is_empty()).then(Cause::of_manual_recovery)

@@ -1,6 +1,7 @@
 //! Words the answer of a single run.
 
-use sim_cluster::play::{Ended, Played};
+use sim_cluster::Ended;
+use sim_cluster::play::Played;
 use sim_core::words::counted;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::numbers::seconds;

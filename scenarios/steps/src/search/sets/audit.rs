@@ -2,8 +2,7 @@
 
 use models::state::slots::{Slot, Value};
 use models::{Kafka, World};
-use sim_core::rng::{Purpose, Stream};
-use sim_core::{Action, Candidate, Enabled, Seeded, outcome};
+use sim_core::{Action, Candidate, Enabled, Purpose, Seeded, Stream, outcome};
 use sim_explain::stream::{History, Observed, View};
 
 use crate::events::Trial;

@@ -17,7 +17,7 @@ mod source;
 
 use std::ops::ControlFlow;
 
-use sim_search::symbolic::SymbolicProgress;
+use sim_search::symbolic::limits::SymbolicProgress;
 use sim_search::symbolic::phases::{self, PhaseOptions};
 
 use super::goal::Goal;

@@ -4,11 +4,10 @@
 
 use indexmap::IndexSet;
 use models::state::slots::{Slot, Value};
-use models::terms::Node;
+use models::terms::ids::Node;
 use models::{Kafka, World};
 use rustc_hash::{FxBuildHasher, FxHashMap};
-use sim_core::chooser::ChoiceEnumerator;
-use sim_core::{Chooser, Effects, Model, Offer, Op, Scratch, outcome};
+use sim_core::{ChoiceEnumerator, Chooser, Effects, Model, Offer, Op, Scratch, outcome};
 use sim_explain::stream::{History, Observed, View};
 use sim_search::symbolic::source::{ModelSource, Outcome, Place, SlotChange};
 

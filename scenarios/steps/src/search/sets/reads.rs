@@ -1,10 +1,11 @@
 //! The slots that the tests of `events` and `conditions` read. A missing slot makes a proof wrong, and a needless one makes it slow.
 //! `audit` holds these lists against whole states.
 
+use models::Kafka;
 use models::state::slots::Slot;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use models::terms::ids::Node;
-use models::{Kafka, authority_slot};
+use models::world::authority_slot;
 use sim_core::{Action, Candidate, Input, Offer};
 
 use crate::pattern::{Condition, Event, MessagePattern, Who};
@@ -26,7 +27,7 @@ impl Stage<'_> {
             }
             (_, action) => {
                 matches!(action, Action::Environment(_)) && !event.faults().is_empty()
-                    || event.names_cause() && models::settle::ends_a_fault(action)
+                    || event.names_cause() && models::world::settle::ends_a_fault(action)
             }
         };
         may_be_cause.then_some(roles)

@@ -8,7 +8,7 @@ use std::rc::Rc;
 use indexmap::IndexSet;
 use models::Kafka;
 use models::state::slots::Slot;
-use models::terms::Fault;
+use models::terms::faults::Fault;
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use sim_core::{Action, Candidate, Model, Offer, Offers};
 use sim_search::symbolic::source::{Duty, Instance, ModelSource, Offered, Outcome, Phase, Place, SlotChange, Source};

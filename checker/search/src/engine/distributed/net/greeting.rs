@@ -12,7 +12,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use hmac_sha256::HMAC;
-use sim_core::digest::Digest;
+use sim_core::Digest;
 
 use super::super::super::bounds::Processes;
 use super::super::super::checkpoint::{SearchError, build};

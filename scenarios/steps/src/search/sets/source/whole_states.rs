@@ -3,9 +3,8 @@
 use indexmap::IndexMap;
 use models::Kafka;
 use rustc_hash::FxBuildHasher;
-use sim_core::Scratch;
-use sim_core::chooser::ChoiceEnumerator;
 use sim_core::trace::Decision;
+use sim_core::{ChoiceEnumerator, Scratch};
 use sim_search::search::fairness::{Arc, Arcs};
 use sim_search::symbolic::source::{Offered, Place, SlotChange, Source};
 
