@@ -24,7 +24,7 @@ const EVENTS_BEFORE_FEW_DELAYS: u64 = 3_200_000;
 /// | stage | purpose | share of each turn |
 /// |---|---|---|
 /// | few delays | all runs with no delay or one, for the plainest loss and for the claim that there is none | one turn |
-/// | races | runs that are guided towards a loss, for those that need several delays | 75 % if only losses are checked, else 10 % |
+/// | races | runs that are guided towards a loss, for those that need several delays | 75 % if only losses are checked, else up to 10 % |
 /// | seeds | random runs with all properties, liveness and subsystems | the rest |
 /// | proof | all states, if the scenario is small | the first turn, with a limit on its work |
 /// | small world | all states of a smaller scenario, if the seeds have missed the built-in bug that is expected | one turn |
@@ -117,7 +117,15 @@ impl<'s> Stages<'s> {
     }
 
     fn share_of_races(&self, events: u64) -> u64 {
-        let percent = if self.is_about_losses { 75 } else { 10 };
+        let question = self.search.question;
+        let percent = if self.is_about_losses {
+            75
+        } else if question.expected.expects_violation() && !self.has_run_usual_seeds() {
+            // The races find only losses, and a loss by another bug would distract from the violation that the user waits for.
+            0
+        } else {
+            10
+        };
         events / 100 * percent
     }
 
@@ -157,9 +165,13 @@ impl<'s> Stages<'s> {
         }
     }
 
-    /// With a time limit the seeds never end, so this stage follows the number of seeds that a search without a limit has.
+    /// With a time limit the seeds never end, so this counts the seeds that a search without a limit has.
+    fn has_run_usual_seeds(&self) -> bool {
+        self.are_seeds_done || self.seeds.count() >= self.search.question.seeds
+    }
+
     fn search_small_world_if_due(&mut self) -> Result<(), Refusal> {
-        if self.proof.is_none() && self.seeds.count() >= self.search.question.seeds && !self.has_expected_violation() {
+        if self.proof.is_none() && self.has_run_usual_seeds() && !self.has_expected_violation() {
             self.seeds.search_small_world()?;
         }
         Ok(())
