@@ -124,7 +124,7 @@ impl Harm {
     }
 
     /// Returns `a limit of Kafka, rule 11 in docs/disks.md`.
-    pub fn judgement(&self) -> String {
+    fn judgement(&self) -> String {
         let kind = if self.is_limit() { "limit" } else { "defect" };
         match self.rule {
             Some(rule) => format!("a {kind} of Kafka, rule {rule} in docs/disks.md"),

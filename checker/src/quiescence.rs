@@ -94,7 +94,7 @@ pub fn is_at_rest(world: &World<'_>) -> bool {
 
 /// Whether a condition holds in this world and in every state that it can reach by itself with default choices. A
 /// quiescent world reaches no other state.
-pub fn is_for_good(world: &World<'_>, is_so: impl Fn(&World<'_>) -> bool) -> bool {
+pub(crate) fn is_for_good(world: &World<'_>, is_so: impl Fn(&World<'_>) -> bool) -> bool {
     let mut scratch = Scratch::default();
     let first = Fingerprint::of(world);
     let mut known = BTreeSet::from([first.value()]);

@@ -292,19 +292,6 @@ impl Watch {
             failure,
         })
     }
-
-    /// Returns the state properties that fail for these slot values. For engines that store states in another form.
-    pub fn failing<'w>(
-        &'w self,
-        config: &'w Config,
-        values: &'w [&'w Value],
-    ) -> impl Iterator<Item = &'static str> + 'w {
-        self.instances.iter().filter_map(move |bound| {
-            let (instance, places) = &**bound;
-            let picked: Vec<&Value> = places.iter().map(|place| values[*place]).collect();
-            (instance.check)(config, &picked).is_err().then_some(instance.name)
-        })
-    }
 }
 
 /// Returns the partition whose replicas a property reads, if there is exactly one.

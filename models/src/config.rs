@@ -118,7 +118,7 @@ pub struct PartitionStart {
 impl PartitionStart {
     /// Returns true if the replica has all committed records. Without any in-sync or eligible replica, this is the last
     /// leader, as far as known.
-    pub fn is_complete(&self, id: BrokerId) -> bool {
+    pub(crate) fn is_complete(&self, id: BrokerId) -> bool {
         let electable = || self.isr.iter().chain(&self.elr);
         match (electable().next(), self.last_known_elr.is_empty()) {
             (Some(_), _) => electable().any(|other| *other == id),
@@ -318,13 +318,13 @@ impl Times {
     ///
     /// Differs from Kafka: the retry backoff of a producer is exact. Kafka adds a random jitter of up to 20 %. A search
     /// has no clock, so it is not affected.
-    pub fn backoff(&self, doubled: u8) -> Span {
+    pub(crate) fn backoff(&self, doubled: u8) -> Span {
         let grown = self.retry.as_us().saturating_mul(1_u64 << doubled.min(16));
         Span::from_us(grown.min(self.retry_max.as_us()))
     }
 
     /// The timeouts of a producer.
-    pub fn of_producer(&self, client: ClientId) -> ProducerTimes {
+    pub(crate) fn of_producer(&self, client: ClientId) -> ProducerTimes {
         let usual = ProducerTimes {
             request: self.request,
             delivery: self.delivery,
@@ -562,7 +562,7 @@ impl Config {
     }
 
     /// Brokers that are down at the start of a run, and how their last processes ended.
-    pub fn down_at_start(&self) -> BTreeMap<BrokerId, End> {
+    pub(crate) fn down_at_start(&self) -> BTreeMap<BrokerId, End> {
         self.partitions
             .iter()
             .flat_map(|partition| partition.down.iter().copied())
@@ -620,7 +620,7 @@ impl Config {
     }
 
     /// Brokers that may become the client's preferred read replica.
-    pub fn nearby(&self, client: ClientId) -> &[BrokerId] {
+    pub(crate) fn nearby(&self, client: ClientId) -> &[BrokerId] {
         match &self.clients[usize::from(client.0)].kind {
             ClientKind::Producer(_) => &[],
             ClientKind::Consumer(consumer) => &consumer.nearby,
@@ -667,7 +667,7 @@ impl Config {
     }
 
     /// Whether a broker tells the controller which of its several log directories are online (KIP-858).
-    pub fn reports_directories(&self, broker: BrokerId) -> bool {
+    pub(crate) fn reports_directories(&self, broker: BrokerId) -> bool {
         self.disks.directories > 1 && !self.has_zookeeper() && self.rules(broker).directories().is_on()
     }
 
@@ -726,7 +726,7 @@ impl Config {
     ///
     /// # Panics
     /// If its servers are not simulated individually.
-    pub fn ensemble(&self) -> &zab::Config {
+    pub(crate) fn ensemble(&self) -> &zab::Config {
         self.ensemble
             .as_ref()
             .expect("a cluster with real servers says how many")

@@ -29,12 +29,12 @@
 #![no_std]
 extern crate alloc;
 
-pub mod application;
-pub mod broker;
-pub mod client;
+mod application;
+mod broker;
+mod client;
 pub mod config;
 pub mod consensus;
-pub mod control;
+mod control;
 pub mod coordinator;
 pub mod decisions;
 mod disks;

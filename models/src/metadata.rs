@@ -189,7 +189,7 @@ impl Cluster {
     }
 
     /// Sets the replica assignment of an existing partition, as read from the topic's ZooKeeper node.
-    pub fn assign(&mut self, partition: Partition, assignment: &Assignment) {
+    pub(crate) fn assign(&mut self, partition: Partition, assignment: &Assignment) {
         if let Some(Some(state)) = self.partitions.get_mut(usize::from(partition.0)) {
             *state = assignment.given(state);
         }
@@ -197,14 +197,14 @@ impl Cluster {
 
     /// Sets leader and ISR, as read from the partition's ZooKeeper node. Keeps the assignment, which is stored in the
     /// topic's node.
-    pub fn lead(&mut self, partition: Partition, state: &PartitionState) {
+    pub(crate) fn lead(&mut self, partition: Partition, state: &PartitionState) {
         let known = self.partition(partition);
         let next = known.map_or_else(|| state.clone(), |known| Assignment::of(known).given(state));
         self.apply(&Record::Partition(partition, next));
     }
 
     /// Removes a broker's registration.
-    pub fn unregister(&mut self, id: BrokerId) {
+    pub(crate) fn unregister(&mut self, id: BrokerId) {
         self.brokers.retain(|(other, _)| *other != id);
     }
 
@@ -236,7 +236,7 @@ impl Cluster {
     }
 
     /// Whether a topic was deleted. False on a broker that has just started, because it has no metadata yet.
-    pub fn is_gone(&self, topic: TopicIndex) -> bool {
+    pub(crate) fn is_gone(&self, topic: TopicIndex) -> bool {
         self.topic(topic).is_none() && self.topic_id(topic) > TopicId(0)
     }
 
@@ -247,7 +247,7 @@ impl Cluster {
     }
 
     /// Sets the topic id of this name, unless a newer one is known.
-    pub fn identify(&mut self, topic: TopicIndex, id: TopicId) {
+    pub(crate) fn identify(&mut self, topic: TopicIndex, id: TopicId) {
         if self.topic_id(topic) < id {
             let reborn = &mut self.rare.parts_mut().reborn;
             reborn.retain(|(other, _)| *other != topic);
@@ -509,7 +509,7 @@ impl Assignment {
     }
 
     /// Returns `state` with this assignment.
-    pub fn given(&self, state: &PartitionState) -> PartitionState {
+    pub(crate) fn given(&self, state: &PartitionState) -> PartitionState {
         PartitionState {
             replicas: self.replicas.clone(),
             adding: self.adding.clone(),

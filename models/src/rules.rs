@@ -201,7 +201,7 @@ pub enum Planes {
 
 impl Planes {
     /// Whether this control plane is one of them.
-    pub fn include(self, control: Control) -> bool {
+    fn include(self, control: Control) -> bool {
         match self {
             Self::Both => true,
             Self::Kraft => matches!(control, Control::Kraft | Control::Quorum),
@@ -521,7 +521,7 @@ features! {
 
 impl Features {
     /// Whether some switch of the type [`Race`] is open.
-    pub fn has_open_race(&self) -> bool {
+    pub(crate) fn has_open_race(&self) -> bool {
         self.words().iter().any(|(_, value)| *value == word(Race::Open))
     }
 }

@@ -15,18 +15,18 @@ use crate::words::release;
 const GENERATOR: &str = r#"<meta name="generator" content="sim report">"#;
 
 /// The policy of a page that only runs its own program.
-pub const INERT: &str = "script-src 'unsafe-inline'; form-action 'none'";
+pub(crate) const INERT: &str = "script-src 'unsafe-inline'; form-action 'none'";
 /// The policy of a page with a simulator. It makes no request either.
 const OFFLINE: &str = "script-src 'unsafe-inline' 'wasm-unsafe-eval'; worker-src blob:; form-action 'none'";
 /// The policy of a page that asks its server.
-pub const SERVED: &str = "script-src 'unsafe-inline'; connect-src 'self'; form-action 'self'";
+const SERVED: &str = "script-src 'unsafe-inline'; connect-src 'self'; form-action 'self'";
 
 /// The colours and controls of all pages.
 pub const THEME: &str = include_str!("../assets/shared/theme.css");
 /// The module that creates elements.
-pub const DOM: &str = include_str!("../assets/shared/dom.js");
+pub(crate) const DOM: &str = include_str!("../assets/shared/dom.js");
 /// The style and the module of a lab.
-pub const LAB: [&str; 2] = [
+pub(crate) const LAB: [&str; 2] = [
     include_str!("../assets/shared/lab.css"),
     concat!(
         include_str!("../assets/shared/lab-tables.js"),
@@ -49,7 +49,7 @@ macro_rules! assets {
 
 /// The parts of a file.
 #[derive(Clone, Copy)]
-pub struct Document<'d> {
+pub(crate) struct Document<'d> {
     pub title: &'d str,
     /// The directives of the content security policy for programs, forms and requests.
     pub policy: &'d str,

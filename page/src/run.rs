@@ -69,7 +69,7 @@ pub struct Stage {
 
 impl Run {
     /// Opens the cluster of a session, and plays the script of its scenario. It records the steps of a partition, if one is given.
-    pub fn open(session: &Session, recorded: Option<&str>) -> Result<Self, Words> {
+    pub(crate) fn open(session: &Session, recorded: Option<&str>) -> Result<Self, Words> {
         let scenario = session.changed_scenario()?;
         let mut built = build_session(&scenario).map_err(|problem| verbatim(&problem.message))?;
         built.properties.clear();
@@ -102,7 +102,7 @@ impl Run {
     }
 
     /// Waits for the time of a step, and executes it.
-    pub fn step(&mut self, step: &Step) {
+    pub(crate) fn step(&mut self, step: &Step) {
         self.stage.advance(step.at);
         let at = self.stage.now();
         let mut executing = StepExecutor {

@@ -55,7 +55,7 @@ pub(crate) struct Setup {
 }
 
 impl Setup {
-    pub fn of(scenario: &Scenario) -> Self {
+    fn of(scenario: &Scenario) -> Self {
         let setting = |name: &str| {
             let own = scenario.topics.first().and_then(|topic| topic.config.get(name));
             own.or(scenario.settings.get(name)).map(ToString::to_string)

@@ -22,13 +22,13 @@ impl Error {
 
     /// Adds the way to fix it.
     #[must_use]
-    pub fn help(mut self, help: impl Into<String>) -> Self {
+    pub(crate) fn help(mut self, help: impl Into<String>) -> Self {
         self.help = Some(help.into());
         self
     }
 
     /// Returns a function for `map_err` that names the file of a failed operation.
-    pub fn at(path: &Path) -> impl Fn(std::io::Error) -> Self {
+    pub(crate) fn at(path: &Path) -> impl Fn(std::io::Error) -> Self {
         move |why| Self::new(format!("cannot use {}: {why}", path.display()))
     }
 

@@ -99,7 +99,7 @@ impl Kafka {
     }
 
     /// Returns the folder of the jars.
-    pub fn libs(&self) -> &Path {
+    pub(crate) fn libs(&self) -> &Path {
         &self.libs
     }
 
@@ -107,7 +107,7 @@ impl Kafka {
     ///
     /// # Errors
     /// If there is no JDK.
-    pub fn java(&self, classes: Option<&Path>) -> Result<Command, Error> {
+    pub(crate) fn java(&self, classes: Option<&Path>) -> Result<Command, Error> {
         let mut command = Command::new(jdk("java")?);
         command
             .args(QUICK)
@@ -123,7 +123,7 @@ impl Kafka {
     ///
     /// # Errors
     /// If there is no JDK, or the sources do not compile against this release.
-    pub fn compile(&self, name: &str, sources: &[(&str, &str)]) -> Result<PathBuf, Error> {
+    pub(crate) fn compile(&self, name: &str, sources: &[(&str, &str)]) -> Result<PathBuf, Error> {
         self.compile_with(name, sources, &[], &|_| false)
     }
 
@@ -166,7 +166,7 @@ impl Kafka {
     ///
     /// # Errors
     /// If the cache has no place.
-    pub fn cached(&self, name: &str, inputs: impl Hash) -> Result<PathBuf, Error> {
+    pub(crate) fn cached(&self, name: &str, inputs: impl Hash) -> Result<PathBuf, Error> {
         // A committer replaces the jars in a folder with each build.
         let jars = fs::read_dir(&self.libs).map_err(Error::at(&self.libs))?.flatten();
         let stamps: BTreeMap<_, _> = jars.map(|jar| (jar.file_name(), stamp(&jar.path()))).collect();

@@ -19,7 +19,7 @@ pub mod cluster;
 pub mod confirm;
 mod error;
 mod harness;
-pub(crate) mod kafka;
+mod kafka;
 mod maven;
 pub mod plane;
 mod programs;

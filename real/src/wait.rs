@@ -17,7 +17,7 @@ pub struct WaitLimit {
 impl WaitLimit {
     /// Returns the same with another limit.
     #[must_use]
-    pub fn of(self, limit: Duration) -> Self {
+    pub(crate) fn of(self, limit: Duration) -> Self {
         Self { limit, ..self }
     }
 
@@ -25,7 +25,7 @@ impl WaitLimit {
     ///
     /// # Errors
     /// If `look` fails, or the user interrupts.
-    pub fn until<T>(self, mut look: impl FnMut() -> Result<Option<T>, Error>) -> Result<Option<T>, Error> {
+    pub(crate) fn until<T>(self, mut look: impl FnMut() -> Result<Option<T>, Error>) -> Result<Option<T>, Error> {
         let began = Instant::now();
         loop {
             if (self.is_interrupted)() {
@@ -52,7 +52,7 @@ impl WaitLimit {
     ///
     /// # Errors
     /// If the user interrupts.
-    pub fn pass(self, time: Duration) -> Result<(), Error> {
+    pub(crate) fn pass(self, time: Duration) -> Result<(), Error> {
         self.of(time).holds(|| false).map(drop)
     }
 }

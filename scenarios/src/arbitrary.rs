@@ -6,7 +6,7 @@
 //!
 //! ```
 //! use proptest::prelude::*;
-//! use scenarios::arbitrary::{Size, scenarios};
+//! use scenarios::arbitrary::{NEWEST_PRESET, Size, scenarios};
 //! use scenarios::testing::check_seeds;
 //!
 //! proptest! {
@@ -24,7 +24,6 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use models::rules::PRESETS;
 use models::terms::faults::Fault;
 use proptest::collection::vec;
 use proptest::prelude::{Just, Strategy};
@@ -89,15 +88,6 @@ fn control(preset: &str) -> Control {
     Control::kraft([CONTROLLER.0])
 }
 
-/// Returns all presets, newest first.
-pub fn presets() -> Vec<&'static str> {
-    let others = PRESETS
-        .iter()
-        .map(|preset| preset.name)
-        .filter(|name| *name != NEWEST_PRESET);
-    std::iter::once(NEWEST_PRESET).chain(others).collect()
-}
-
 /// Returns the fixes of the known defects of KRaft that these faults can show: `late-registration` and `forgotten-proposal`.
 fn fixes(preset: &str, faults: &Faults) -> BTreeMap<String, ConfigValue> {
     let switches = [("registration_order", faults.late), ("proposal_kept", faults.expiry)];
@@ -137,7 +127,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
 
 /// Generates one or two producers, and sometimes a consumer, on a topic `t` with this many partitions. The producers
 /// share the records. They use `acks=all`, because other settings do not guarantee durability.
-pub fn workload(partitions: u32, records: RangeInclusive<u32>) -> impl Strategy<Value = Vec<Client>> {
+fn workload(partitions: u32, records: RangeInclusive<u32>) -> impl Strategy<Value = Vec<Client>> {
     let batches = vec((0..partitions, 1..=2_u32), 1..=2);
     let consumer = proptest::option::weighted(0.25, Just(()));
     (records, batches, consumer).prop_map(|(records, mut producers, consumer)| {
@@ -216,6 +206,7 @@ fn select_first(names: Vec<&'static str>) -> impl Strategy<Value = &'static str>
 mod tests {
     use std::path::Path;
 
+    use models::rules::PRESETS;
     use proptest::prelude::*;
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
@@ -224,8 +215,18 @@ mod tests {
     use sim_formats::scenario::schema::{Faults, Scenario};
     use sim_text::input::diagnostic::Severity;
 
-    use super::{Size, presets, scenarios};
-    use crate::testing::{FailureReason, Subject, try_seeds};
+    use super::{NEWEST_PRESET, Size, scenarios};
+    use crate::testing::seeds::FailureReason;
+    use crate::testing::{Subject, try_seeds};
+
+    /// Returns all presets, newest first.
+    fn presets() -> Vec<&'static str> {
+        let others = PRESETS
+            .iter()
+            .map(|preset| preset.name)
+            .filter(|name| *name != NEWEST_PRESET);
+        std::iter::once(NEWEST_PRESET).chain(others).collect()
+    }
 
     fn any_size() -> Size {
         Size {

@@ -208,7 +208,7 @@ pub fn scenario(name: &str) -> Option<Scenario> {
 pub const RENAMED: [(&str, &str); 1] = [("cleared-elr", "min-isr")];
 
 /// Returns the current name for the earlier name or folder of a bug, and any other name unchanged.
-pub fn current_name(name: &str) -> &str {
+pub(crate) fn current_name(name: &str) -> &str {
     let bug = name.strip_prefix("bugs/").unwrap_or(name);
     let renamed = RENAMED.iter().find(|(earlier, _)| *earlier == bug);
     renamed.map_or(name, |(_, current)| current)

@@ -134,11 +134,6 @@ impl Finding {
     pub fn releases_text(&self) -> String {
         self.record().releases_text()
     }
-
-    /// Returns the presets of the releases that are known to have it.
-    pub fn presets(&self) -> Vec<&'static str> {
-        self.record().presets()
-    }
 }
 
 impl Standing {

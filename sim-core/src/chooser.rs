@@ -41,27 +41,17 @@ impl Chooser for Harmless {
     }
 }
 
-/// Returns recorded answers. If an answer is missing or invalid, it returns 0 and records the mismatch.
+/// Returns recorded answers. If an answer is missing or invalid, it returns 0.
 #[derive(Clone, Debug)]
 pub struct Recorded<'r> {
     answers: &'r [u32],
     next: usize,
-    misfits: u32,
 }
 
 impl<'r> Recorded<'r> {
     /// Creates a chooser that returns these answers in order.
     pub fn new(answers: &'r [u32]) -> Self {
-        Self {
-            answers,
-            next: 0,
-            misfits: 0,
-        }
-    }
-
-    /// Whether the answers matched the choices exactly.
-    pub fn fits(&self) -> bool {
-        self.misfits == 0 && self.next == self.answers.len()
+        Self { answers, next: 0 }
     }
 }
 
@@ -69,13 +59,7 @@ impl Chooser for Recorded<'_> {
     fn choose(&mut self, _what: &'static str, of: u32) -> u32 {
         let answer = self.answers.get(self.next).copied();
         self.next += 1;
-        match answer {
-            Some(answer) if answer < of => answer,
-            _ => {
-                self.misfits += 1;
-                0
-            }
-        }
+        answer.filter(|answer| *answer < of).unwrap_or(0)
     }
 
     fn supply(&mut self, _what: &'static str) -> Option<u32> {
@@ -158,11 +142,9 @@ mod tests {
     }
 
     #[test]
-    fn recorded_says_when_it_does_not_fit() {
+    fn a_missing_recorded_answer_is_zero() {
         let mut recorded = Recorded::new(&[1]);
         assert_eq!(recorded.choose("a", 2), 1);
-        assert!(recorded.fits());
         assert_eq!(recorded.choose("b", 2), 0);
-        assert!(!recorded.fits());
     }
 }

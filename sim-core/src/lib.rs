@@ -15,29 +15,29 @@
 #![no_std]
 extern crate alloc;
 
-pub(crate) mod budget;
-pub(crate) mod chooser;
-pub(crate) mod context;
-pub(crate) mod digest;
+mod budget;
+mod chooser;
+mod context;
+mod digest;
 mod directory;
-pub(crate) mod disk;
-pub(crate) mod fingerprint;
-pub(crate) mod footprint;
-pub(crate) mod model;
-pub(crate) mod offer;
-pub(crate) mod offers;
+mod disk;
+mod fingerprint;
+mod footprint;
+mod model;
+mod offer;
+mod offers;
 pub mod outcome;
-pub(crate) mod property;
-pub(crate) mod queue;
-pub(crate) mod rng;
-pub(crate) mod sampler;
-pub(crate) mod shared;
-pub(crate) mod time;
-pub(crate) mod timed;
-pub(crate) mod timers;
+mod property;
+mod queue;
+mod rng;
+mod sampler;
+mod shared;
+mod time;
+mod timed;
+mod timers;
 pub mod trace;
 pub mod words;
-pub(crate) mod world;
+mod world;
 
 pub use budget::Budget;
 pub use chooser::{Choice, ChoiceEnumerator, Chooser, Harmless, Recorded, Seeded};

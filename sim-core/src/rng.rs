@@ -32,17 +32,6 @@ pub enum Purpose {
 }
 
 impl Purpose {
-    /// All purposes.
-    pub const ALL: [Purpose; 7] = [
-        Purpose::Network,
-        Purpose::Disk,
-        Purpose::Faults,
-        Purpose::Workload,
-        Purpose::Choices,
-        Purpose::Schedule,
-        Purpose::Rest,
-    ];
-
     /// The name of the purpose. It is part of the stream's key, so renaming a purpose changes the meaning of all seeds.
     pub const fn name(self) -> &'static str {
         match self {
@@ -116,7 +105,7 @@ impl Stream {
 
     /// Returns true with the given probability. It always draws a word, even if the result is certain. Switching a
     /// fault off therefore keeps all other draws of a scenario.
-    pub fn chance(&mut self, ratio: Ratio) -> bool {
+    fn chance(&mut self, ratio: Ratio) -> bool {
         self.below(u64::from(ratio.den)) < u64::from(ratio.num)
     }
 
@@ -158,8 +147,6 @@ pub struct Ratio {
 impl Ratio {
     /// Probability 0.
     pub const NEVER: Ratio = Ratio { num: 0, den: 1 };
-    /// Probability 1.
-    pub const ALWAYS: Ratio = Ratio { num: 1, den: 1 };
 
     /// Creates the fraction `num / den`. Returns `None` if it is not between 0 and 1. The fraction is not reduced.
     pub const fn new(num: u32, den: u32) -> Option<Ratio> {
@@ -168,16 +155,6 @@ impl Ratio {
         } else {
             None
         }
-    }
-
-    /// The numerator.
-    pub const fn num(self) -> u32 {
-        self.num
-    }
-
-    /// The denominator, which is never 0.
-    pub const fn den(self) -> u32 {
-        self.den
     }
 }
 
@@ -261,7 +238,7 @@ impl Latency {
 
     /// Draws a duration. It always draws at least four words, so that different parameters of one link rarely affect
     /// the draws that follow.
-    pub fn sample(self, stream: &mut Stream) -> Span {
+    pub(crate) fn sample(self, stream: &mut Stream) -> Span {
         let jitter = stream.below(u64::from(self.jitter_us) + 1);
         let has_tail = stream.chance(self.tail);
         let half_lives = u64::from(stream.word().trailing_zeros().min(Self::HALF_LIVES_MAX));
@@ -292,7 +269,16 @@ mod tests {
             [0x15fa_5ac0_cd54_a97a, 0x7e16_1841_b626_dc92, 0x35ad_32f1_8f99_8b86],
             [0x727f_aae9_9cf8_c481, 0xb11c_606a_ffe1_47fe, 0x8b7c_b7f5_d784_696d],
         ];
-        for (purpose, words) in Purpose::ALL.into_iter().zip(pinned) {
+        let purposes = [
+            Purpose::Network,
+            Purpose::Disk,
+            Purpose::Faults,
+            Purpose::Workload,
+            Purpose::Choices,
+            Purpose::Schedule,
+            Purpose::Rest,
+        ];
+        for (purpose, words) in purposes.into_iter().zip(pinned) {
             let mut stream = Stream::new(7, purpose);
             assert_eq!([stream.word(), stream.word(), stream.word()], words, "{purpose}");
         }
@@ -356,7 +342,7 @@ mod tests {
     fn chance_comes_true_as_often_as_the_ratio_says() {
         let mut stream = Stream::new(4, Purpose::Faults);
         let mut count = |ratio| (0..30_000).filter(|_| stream.chance(ratio)).count();
-        assert_eq!((count(Ratio::NEVER), count(Ratio::ALWAYS)), (0, 30_000));
+        assert_eq!((count(Ratio::NEVER), count(Ratio::new(1, 1).unwrap())), (0, 30_000));
         assert!((9_700..=10_300).contains(&count(Ratio::new(1, 3).expect("a third"))));
     }
 
@@ -381,7 +367,7 @@ mod tests {
     fn fractions_above_one_are_no_probability() {
         assert_eq!(Ratio::new(1, 0), None);
         assert_eq!(Ratio::try_from((3, 2)), Err(RatioError { num: 3, den: 2 }));
-        assert_eq!(Ratio::new(2, 2).map(Ratio::num), Some(2));
+        assert_eq!(Ratio::new(2, 2), Some(Ratio { num: 2, den: 2 }));
     }
 
     #[test]
@@ -389,7 +375,7 @@ mod tests {
         let latency = Latency {
             base_us: 100,
             jitter_us: 0,
-            tail: Ratio::ALWAYS,
+            tail: Ratio::new(1, 1).unwrap(),
             tail_us: 1_000,
         };
         let mut stream = Stream::new(6, Purpose::Network);

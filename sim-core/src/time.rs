@@ -51,14 +51,6 @@ impl Instant {
         }
     }
 
-    /// Returns the span since `earlier`. Returns `None` if `earlier` is later than `self`.
-    pub const fn checked_since(self, earlier: Instant) -> Option<Span> {
-        match self.0.checked_sub(earlier.0) {
-            Some(us) => Some(Span(us)),
-            None => None,
-        }
-    }
-
     /// Returns the span since `earlier`. Returns zero if `earlier` is later than `self`.
     pub const fn saturating_since(self, earlier: Instant) -> Span {
         Span(self.0.saturating_sub(earlier.0))
@@ -144,14 +136,6 @@ impl Span {
     /// The length in microseconds.
     pub const fn as_us(self) -> u64 {
         self.0
-    }
-
-    /// Returns the sum of both spans. Returns `None` on overflow.
-    pub const fn checked_add(self, other: Span) -> Option<Span> {
-        match self.0.checked_add(other.0) {
-            Some(us) => Some(Span(us)),
-            None => None,
-        }
     }
 
     /// Returns the difference. Returns zero if `other` is longer.
@@ -370,12 +354,9 @@ mod tests {
     #[test]
     fn arithmetic_stops_at_both_ends_of_time() {
         let (early, late) = (Instant::from_us(10), Instant::from_us(25));
-        assert_eq!(late.checked_since(early), Some(Span::from_us(15)));
-        assert_eq!(early.checked_since(late), None);
         assert_eq!(early.saturating_since(late), Span::ZERO);
         assert_eq!(early + Span::from_us(15), late);
         assert_eq!(Instant::from_us(u64::MAX).checked_add(Span::from_us(1)), None);
-        assert_eq!(Span::from_us(u64::MAX).checked_add(Span::from_us(1)), None);
         assert_eq!(Span::from_ms(3) * 4 + Span::from_us(1), Span::from_us(12_001));
         assert_eq!(Span::from_ms(3).saturating_sub(Span::from_s(1)), Span::ZERO);
     }

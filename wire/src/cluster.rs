@@ -11,7 +11,6 @@ use sim_tools::deployment::Process;
 use sim_tools::ids::NodeId;
 
 use crate::Error;
-use crate::batch::Payload;
 use crate::control::{Control, Source, chaos};
 use crate::judge::evidence::Claims;
 use crate::judge::verdict::Verdict;
@@ -135,14 +134,6 @@ impl Cluster {
         self.call(move |server| crate::timeline::stream(server, &partition))
     }
 
-    /// Replaces the cluster by a new one at the same ports, and closes all connections.
-    ///
-    /// # Errors
-    /// If the next session cannot be written, or the cluster has ended.
-    pub fn renew(&self) -> Result<(), Error> {
-        self.call(Server::renew)?.map_err(Error)
-    }
-
     /// Returns true if a defect of the simulator has ended the cluster.
     pub fn has_failed(&self) -> bool {
         let threads = self.threads.lock().unwrap_or_else(PoisonError::into_inner);
@@ -168,7 +159,7 @@ impl Cluster {
     }
 
     /// Returns the latest traffic of all clients.
-    pub fn traffic(&self) -> Result<Traffic, Error> {
+    pub(crate) fn traffic(&self) -> Result<Traffic, Error> {
         self.call(|server| server.traffic())
     }
 
@@ -185,13 +176,6 @@ impl Cluster {
     /// Ends the wait for a message, and lets the held one go on.
     pub fn release(&self, release: Release) -> Result<(), Error> {
         self.call(move |server| server.release(release))
-    }
-
-    /// Writes a record as an upstream service would. `choice` selects the partition. Returns false if that has no leader now.
-    pub fn feed(&self, topic: &str, choice: usize, key: String, value: String) -> Result<bool, Error> {
-        let topic = topic.to_owned();
-        let payload = Payload::of_text(key, value);
-        self.call(move |server| server.feed(&topic, choice, payload).is_some())
     }
 
     /// Calls a function on the server's thread.

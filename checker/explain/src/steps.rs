@@ -26,7 +26,7 @@ pub enum ProcessStage {
 }
 
 impl ProcessStage {
-    pub fn of(life: &Life) -> Self {
+    pub(crate) fn of(life: &Life) -> Self {
         match life.stage {
             _ if life.timers.is_frozen() => Self::Paused,
             Stage::Down => Self::Down,
@@ -38,7 +38,7 @@ impl ProcessStage {
     }
 
     /// Returns the stage as one word.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Down => "down",
             Self::Registering => "registering",
@@ -60,7 +60,7 @@ pub struct ProcessState {
 }
 
 impl ProcessState {
-    pub fn of(life: &Life) -> Self {
+    pub(crate) fn of(life: &Life) -> Self {
         Self {
             stage: ProcessStage::of(life),
             disk: life.disk,
@@ -100,7 +100,7 @@ pub struct ReplicaState {
 }
 
 impl ReplicaState {
-    pub fn of(replica: &Replica) -> Self {
+    pub(crate) fn of(replica: &Replica) -> Self {
         let role = match &replica.role {
             Role::Offline => ReplicaRole::Offline,
             Role::Follower(following) => ReplicaRole::Follower {
@@ -121,7 +121,7 @@ impl ReplicaState {
 
 /// The offsets of a log, and its last records.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LogState {
+pub(crate) struct LogState {
     pub start: Offset,
     pub end: Offset,
     pub high_watermark: Offset,
@@ -162,7 +162,7 @@ impl LogState {
 
 /// The visible state of one slot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SlotState {
+pub(crate) enum SlotState {
     Process(ProcessState),
     Replica(ReplicaState),
     Log(LogState),
@@ -185,7 +185,7 @@ impl SlotState {
 
 /// A visible change of a process, a replica or a log.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Change {
+pub(crate) enum Change {
     Process {
         broker: BrokerId,
         before: ProcessState,
@@ -207,7 +207,7 @@ pub enum Change {
 
 impl Change {
     /// Returns the change between two values of a slot. Logs have all records that differ, and the last two equal batches.
-    pub fn of(slot: Slot, before: &Value, after: &Value) -> Option<Self> {
+    pub(crate) fn of(slot: Slot, before: &Value, after: &Value) -> Option<Self> {
         let (Value::Log(before), Value::Log(after)) = (before, after) else {
             return Self::between(slot, SlotState::of(before, 0)?, SlotState::of(after, 0)?);
         };
@@ -221,7 +221,7 @@ impl Change {
     }
 
     /// Returns the change between two states of a slot, unless they are equal.
-    pub fn between(slot: Slot, before: SlotState, after: SlotState) -> Option<Self> {
+    pub(crate) fn between(slot: Slot, before: SlotState, after: SlotState) -> Option<Self> {
         if before == after {
             return None;
         }

@@ -235,7 +235,7 @@ pub(crate) struct Search<'s> {
 }
 
 impl<'s> Search<'s> {
-    pub fn new(stepper: Stepper<'s>, properties: &'s [Registered<Kafka>], is_stopped: &'s dyn Fn() -> bool) -> Self {
+    fn new(stepper: Stepper<'s>, properties: &'s [Registered<Kafka>], is_stopped: &'s dyn Fn() -> bool) -> Self {
         let losses = (0..properties.len()).filter(|bit| Harm::of(properties[*bit].name) == Harm::Lost);
         Self {
             stepper,
@@ -255,7 +255,7 @@ impl<'s> Search<'s> {
     }
 
     /// Searches on from the end of a run that begins in this world, and returns the whole run of a loss.
-    pub fn loss_after(&mut self, mut world: World<'s>, decisions: &[Decision<Kafka>]) -> Option<Found> {
+    fn loss_after(&mut self, mut world: World<'s>, decisions: &[Decision<Kafka>]) -> Option<Found> {
         let mut allowance = Allowance::of(world.config());
         let mut scratch = Scratch::default();
         for decision in decisions {

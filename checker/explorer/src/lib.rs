@@ -58,7 +58,7 @@ pub use exploration::{Options, explore, explore_whole, explore_with, ways_to_rar
 pub use prompt::Urgency;
 pub use races::{Flaw, RoundEnd, search_races};
 pub use scope::events_of_seed;
-pub use shrink::{shrink, shrink_keeping, shrink_until};
+pub use shrink::{shrink_keeping, shrink_until};
 pub use timeout_proof::{TimeoutProof, prove_with_timeouts};
 pub use timeouts::{CAUSES_OF_TIMEOUTS, Timeouts, can_cause_timeouts};
 

@@ -49,7 +49,7 @@ pub(crate) struct PromptRun<'c> {
 }
 
 impl<'c> PromptRun<'c> {
-    pub fn new(world: World<'c>, watch: Option<&'c Watch>) -> Self {
+    pub(crate) fn new(world: World<'c>, watch: Option<&'c Watch>) -> Self {
         Self {
             enabled: Enabled::new(&world),
             world,
@@ -61,7 +61,7 @@ impl<'c> PromptRun<'c> {
     }
 
     /// Performs an action if it is possible.
-    pub fn perform(&mut self, action: &Action<Kafka>, choices: &[u32]) {
+    pub(crate) fn perform(&mut self, action: &Action<Kafka>, choices: &[u32]) {
         if self.violation.is_none()
             && let Some(offer) = self.world.find(action)
         {
@@ -73,13 +73,13 @@ impl<'c> PromptRun<'c> {
     }
 
     /// Returns the possible actions that spend no fault.
-    pub fn free_actions(&self) -> impl Iterator<Item = &Action<Kafka>> {
+    pub(crate) fn free_actions(&self) -> impl Iterator<Item = &Action<Kafka>> {
         let free = self.enabled.candidates().filter(|candidate| candidate.spends.is_none());
         free.map(|candidate| &candidate.action)
     }
 
     /// Returns the timers that fire only as a fault.
-    pub fn timeouts(&self) -> Vec<Action<Kafka>> {
+    pub(crate) fn timeouts(&self) -> Vec<Action<Kafka>> {
         let costly = self.enabled.candidates().filter(|candidate| candidate.spends.is_some());
         let actions = costly.map(|candidate| &candidate.action);
         actions
@@ -89,7 +89,7 @@ impl<'c> PromptRun<'c> {
     }
 
     /// Performs the selected actions. A retry against a dead broker never ends, so all but deliveries take turns for some rounds.
-    pub fn settle(&mut self, rounds: usize, is_due: &dyn Fn(&Action<Kafka>) -> bool) {
+    pub(crate) fn settle(&mut self, rounds: usize, is_due: &dyn Fn(&Action<Kafka>) -> bool) {
         self.deliver(is_due);
         for _ in 0..rounds {
             let waiting: Vec<Action<Kafka>> = self.free_actions().filter(|action| is_due(action)).cloned().collect();

@@ -15,11 +15,7 @@ use sim_core::Action;
 use sim_core::trace::Decision;
 
 /// Returns a smaller trace with the same violation. Each round of shrinking gives up after `tries_max` replays.
-pub fn shrink(config: &Config, watch: &Watch, found: &Found, tries_max: u64) -> Shrunk {
-    shrink_until(config, watch, found, tries_max, &|| false)
-}
-
-/// Like [`shrink`], but also gives up as soon as `is_stopped` returns true.
+/// It also gives up as soon as `is_stopped` returns true.
 pub fn shrink_until(
     config: &Config,
     watch: &Watch,

@@ -68,7 +68,7 @@ pub(crate) fn mix(one: u64, other: u64) -> u64 {
 }
 
 impl<'s> Stepper<'s> {
-    pub fn new(start: World<'s>, mut handlers: Box<dyn ModelSource<Kafka> + 's>) -> Self {
+    pub(crate) fn new(start: World<'s>, mut handlers: Box<dyn ModelSource<Kafka> + 's>) -> Self {
         let state = handlers.initial();
         let instances = handlers.instances();
         let mut readers = vec![Vec::new(); state.len()];
@@ -104,7 +104,7 @@ impl<'s> Stepper<'s> {
     }
 
     /// Makes this world the first state.
-    pub fn restart(&mut self, world: World<'s>) {
+    pub(crate) fn restart(&mut self, world: World<'s>) {
         self.undo.clear();
         for (place, value) in (0..).zip(world.values()) {
             self.set(place, self.handlers.add_value(place, value.clone()));
@@ -112,17 +112,17 @@ impl<'s> Stepper<'s> {
         self.start = world;
     }
 
-    pub fn action(&self, number: u32) -> &Action<Kafka> {
+    pub(crate) fn action(&self, number: u32) -> &Action<Kafka> {
         &self.actions[number as usize]
     }
 
-    pub fn get(&self, slot: Slot) -> &Value {
+    pub(crate) fn get(&self, slot: Slot) -> &Value {
         let place = self.start.index(slot);
         self.handlers.value(place as Place, self.state[place])
     }
 
     /// Returns the actions of this state in the order of their slots.
-    pub fn possible(&self) -> impl Iterator<Item = Possible> {
+    pub(crate) fn possible(&self) -> impl Iterator<Item = Possible> {
         let (mut word, mut bits, mut part) = (0, self.offering[0], 0..0);
         std::iter::from_fn(move || {
             while part.is_empty() {
@@ -138,7 +138,7 @@ impl<'s> Stepper<'s> {
     }
 
     /// Returns the ways in which an action can end, for [`apply`](Self::apply).
-    pub fn outcomes(&mut self, possible: Possible) -> Range<usize> {
+    pub(crate) fn outcomes(&mut self, possible: Possible) -> Range<usize> {
         let offered = &self.offers[possible.offer as usize];
         let read = offered
             .reads
@@ -157,7 +157,7 @@ impl<'s> Stepper<'s> {
         outcomes.clone()
     }
 
-    pub fn apply(&mut self, outcome: usize) {
+    pub(crate) fn apply(&mut self, outcome: usize) {
         self.work += 1;
         for index in 0..self.outcomes[outcome].changes.len() {
             let (place, change) = self.outcomes[outcome].changes[index];
@@ -174,11 +174,11 @@ impl<'s> Stepper<'s> {
     }
 
     /// Returns the point to which [`back_to`](Self::back_to) can return.
-    pub fn savepoint(&self) -> usize {
+    pub(crate) fn savepoint(&self) -> usize {
         self.undo.len()
     }
 
-    pub fn back_to(&mut self, savepoint: usize) {
+    pub(crate) fn back_to(&mut self, savepoint: usize) {
         while self.undo.len() > savepoint
             && let Some((place, value)) = self.undo.pop()
         {
@@ -187,7 +187,7 @@ impl<'s> Stepper<'s> {
     }
 
     /// Checks the slots that have changed since a savepoint, and returns the violated properties as bits.
-    pub fn violated_since(&mut self, savepoint: usize) -> u32 {
+    pub(crate) fn violated_since(&mut self, savepoint: usize) -> u32 {
         let mut violated = 0;
         for &index in self.undo[savepoint..]
             .iter()

@@ -14,7 +14,7 @@ use sim_core::{Failure, Instance, Registered};
 use sim_formats::build::{build, names};
 use sim_formats::scenario::load::{load, load_file};
 
-use crate::{explore, explore_whole, shrink};
+use crate::{explore, explore_whole, shrink_until};
 
 /// Ends the run of a sampler with its last fault, because a whole guided run takes long.
 const FAULTS_LEFT: Registered<Kafka> = Registered {
@@ -113,7 +113,7 @@ fn a_run_that_ends_in_a_cycle_shrinks_to_a_minimal_one() {
         .found
         .expect("this seed has a cycle");
     let watch = Watch::new(&settled(plan.config), plan.properties, plan.step_properties).ending(plan.liveness);
-    let shrunk = shrink(plan.config, &watch, &found, 10_000);
+    let shrunk = shrink_until(plan.config, &watch, &found, 10_000, &|| false);
     assert_eq!(shrunk.minimal, Minimal::Proved);
     assert!(shrunk.found.decisions.len() < found.decisions.len());
 }

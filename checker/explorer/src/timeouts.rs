@@ -42,7 +42,7 @@ type Slots<'s, 'v> = &'s dyn Fn(Slot) -> &'v Value;
 
 impl Obstacle {
     /// Returns those that can cause a timeout in some state. Any other action has none.
-    pub fn all(config: &Config, action: &Action<Kafka>) -> Vec<Self> {
+    pub(crate) fn all(config: &Config, action: &Action<Kafka>) -> Vec<Self> {
         let brokers = match *action {
             Action::Fire(Node::Broker(leader), Timer::Lag(_, follower)) => vec![follower, leader],
             Action::Fire(
@@ -64,14 +64,14 @@ impl Obstacle {
     }
 
     /// Returns the slot that offers its fault, and knows whether it lasts.
-    pub fn slot(self) -> Slot {
+    pub(crate) fn slot(self) -> Slot {
         match self {
             Self::StalledDisk(broker) | Self::Paused(broker) => Slot::Life(broker),
             Self::CutLink(..) => Slot::Links,
         }
     }
 
-    pub fn faults(self) -> Vec<(Fault, Event)> {
+    pub(crate) fn faults(self) -> Vec<(Fault, Event)> {
         match self {
             Self::Paused(broker) => vec![(Fault::Pause, Event::Pause(broker))],
             Self::StalledDisk(broker) => vec![(Fault::SlowDisk, Event::Stall(broker))],
@@ -86,7 +86,7 @@ impl Obstacle {
         }
     }
 
-    pub fn lasts(self, slots: Slots<'_, '_>) -> bool {
+    pub(crate) fn lasts(self, slots: Slots<'_, '_>) -> bool {
         match (self, slots(self.slot())) {
             (Self::StalledDisk(_), Value::Life(life)) => life.is_up() && life.disk == Disk::Stalled,
             (Self::Paused(_), Value::Life(life)) => life.is_up() && life.timers.is_frozen(),
@@ -99,7 +99,7 @@ impl Obstacle {
     }
 
     /// Whether it would hold up what a timer waits for. For the timer of a client, this reads the controller's metadata.
-    pub fn is_in_way_of(self, config: &Config, timeout: &Action<Kafka>, slots: Slots<'_, '_>) -> bool {
+    pub(crate) fn is_in_way_of(self, config: &Config, timeout: &Action<Kafka>, slots: Slots<'_, '_>) -> bool {
         let Action::Fire(Node::Client(client), _) = *timeout else {
             return true;
         };

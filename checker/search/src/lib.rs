@@ -14,6 +14,6 @@ pub mod in_order;
 pub mod interned;
 pub mod search;
 pub mod symbolic;
-pub(crate) mod system;
+mod system;
 
 pub use system::{Findings, Steps, System};

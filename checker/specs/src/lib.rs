@@ -23,7 +23,7 @@ pub mod two_phase_commit;
 use std::ops::ControlFlow;
 
 pub use bounds::{BoundsError, Guard, Symmetry};
-pub use replicas::{MAX_REPLICAS, Replica, ReplicaSet};
+pub use replicas::{Replica, ReplicaSet};
 pub use report::{Invariant, SpecReport};
 pub use specification::Specification;
 

@@ -17,7 +17,7 @@ pub enum Specification {
 
 impl Specification {
     /// Returns the name used on the command line.
-    pub fn name(&self) -> &'static str {
+    pub(crate) fn name(&self) -> &'static str {
         match self {
             Specification::Replication(variant, ..) => variant.name(),
             Specification::IsrNegotiation(..) => "isr-negotiation",

@@ -4,11 +4,10 @@ use std::collections::BTreeSet;
 
 use models::rules::readable;
 use models::terms::faults::Fault;
-use models::world::settle::settled;
 
 use super::run::{Found, RunOutcome};
-use super::{FromState, OnViolation, Plan, Source};
-use crate::witness::{self, Reached};
+use super::{OnViolation, Plan, Source};
+use crate::witness::Reached;
 
 /// Result of a plan.
 #[derive(Clone, Debug)]
@@ -111,11 +110,6 @@ impl Part {
         part
     }
 
-    /// Joins the runs of several parts of the same plan. It repeats the first run with a violation.
-    pub fn joined(plan: &Plan<'_>, runs: Vec<Run>) -> Self {
-        Self::joined_from(plan, &FromState(plan, settled(plan.config).values()), runs)
-    }
-
     /// Like [`Part::joined`], for the runs of any source.
     pub fn joined_from(plan: &Plan<'_>, source: &dyn Source, mut runs: Vec<Run>) -> Self {
         runs.sort_by_key(|run| run.at);
@@ -194,15 +188,5 @@ fn thoroughness(plan: &Plan<'_>, runs: &[Run]) -> Coverage {
         reached,
         states: states.len() as u64,
         new_states,
-    }
-}
-
-impl Coverage {
-    /// Returns the witnesses that were never reached.
-    pub fn unreached(&self) -> impl Iterator<Item = &'static str> + '_ {
-        witness::ALL
-            .iter()
-            .map(|(name, _)| *name)
-            .filter(|name| !self.reached.has(name))
     }
 }

@@ -36,7 +36,7 @@ pub fn explore_from(plan: &Plan<'_>, initial: &[Value], watching: &mut Watching<
 }
 
 /// Runs the seeds of the plan's shard, each from this state. [`Part::joined`] combines several shards.
-pub fn explore_part(plan: &Plan<'_>, initial: &[Value], watching: &mut Watching<'_>) -> Part {
+fn explore_part(plan: &Plan<'_>, initial: &[Value], watching: &mut Watching<'_>) -> Part {
     explore_source(plan, &FromState(plan, initial), watching)
 }
 

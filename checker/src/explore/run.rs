@@ -95,7 +95,7 @@ impl<'c> Runner<'c> {
 
     /// Prepares runs of this plan from this state. `config` records the switches that are read. Those that settling
     /// reads count for every run.
-    pub fn starting(config: &'c Config, plan: &Plan<'_>, initial: &[Value]) -> Self {
+    pub(crate) fn starting(config: &'c Config, plan: &Plan<'_>, initial: &[Value]) -> Self {
         config.reads.take();
         settled(config);
         let mut world = World::new(config);

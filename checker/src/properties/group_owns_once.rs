@@ -14,7 +14,7 @@ use super::shared::subscriber;
 use crate::clients::Clients;
 
 /// Claim, formula, assumptions and source.
-pub const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "group-owns-once",
     claim: "No two members of a consumer group process the same partition at the same time.",
     formula: "□(∀g ∈ Groups, m ≠ n ∈ running(g) : processing(m) ∩ processing(n) = ∅)",

@@ -22,7 +22,7 @@ pub const ABOUT: About = About {
 };
 
 /// See [`ABOUT`].
-pub struct IsrComplete;
+pub(crate) struct IsrComplete;
 
 impl Property<Kafka> for IsrComplete {
     type View = OneReplica<'static>;

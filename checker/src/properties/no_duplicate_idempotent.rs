@@ -22,7 +22,7 @@ pub const ABOUT: About = About {
 };
 
 /// See [`ABOUT`].
-pub struct NoDuplicateIdempotent;
+pub(crate) struct NoDuplicateIdempotent;
 
 impl Property<Kafka> for NoDuplicateIdempotent {
     type View = OneReplica<'static>;

@@ -20,7 +20,7 @@ pub const ABOUT: About = About {
 };
 
 /// See [`ABOUT`].
-pub struct OrderPerKey;
+pub(crate) struct OrderPerKey;
 
 impl Property<Kafka> for OrderPerKey {
     type View = OneReplica<'static>;

@@ -15,7 +15,7 @@ use super::shared::{Quiet, subscriber};
 use crate::clients::Clients;
 
 /// Claim, formula, assumptions and source.
-pub const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "rebalance-ends",
     claim: "Each partition that a consumer group reads gets an owner.",
     formula: "∀g ∈ Groups, p ∈ Topics(g) : members(g) ≠ ∅ ⇝ ∃m ∈ members(g) : p ∈ owned(m)",

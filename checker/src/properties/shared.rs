@@ -47,7 +47,7 @@ pub fn replicas(config: &Config) -> Vec<(BrokerId, Partition)> {
 }
 
 /// Returns all replicas, if there is an idempotent producer.
-pub fn of_idempotent(config: &Config) -> Vec<(BrokerId, Partition)> {
+pub(crate) fn of_idempotent(config: &Config) -> Vec<(BrokerId, Partition)> {
     if config.idempotent.is_empty() {
         Vec::new()
     } else {
@@ -56,7 +56,7 @@ pub fn of_idempotent(config: &Config) -> Vec<(BrokerId, Partition)> {
 }
 
 /// Returns all pairs of replicas of the same partition.
-pub fn pairs(config: &Config) -> Vec<(BrokerId, BrokerId, Partition)> {
+pub(crate) fn pairs(config: &Config) -> Vec<(BrokerId, BrokerId, Partition)> {
     let with_later = |(one, partition): (BrokerId, Partition)| {
         let later = config.hosts_above(partition, one).into_iter();
         later.map(move |other| (one, other, partition))
@@ -98,12 +98,12 @@ pub fn ledger(value: &Value) -> &Ledger {
 }
 
 /// Whether all leaders of this partition were elected cleanly. [`Ledger::excuse`] is exact for a single record.
-pub fn elections_were_clean(promises: &Promises) -> bool {
+pub(crate) fn elections_were_clean(promises: &Promises) -> bool {
     promises.unclean == Choice::Clean
 }
 
 /// Whether Kafka promises all committed records of a partition: no unclean election, no declared loss, and no deletion.
-pub fn is_intact(promises: &Promises) -> bool {
+pub(crate) fn is_intact(promises: &Promises) -> bool {
     let has_lost = !promises.gave_way.is_empty() || promises.committed.values().any(|known| known.copies.are_lost());
     elections_were_clean(promises) && !has_lost && !was_made_again(promises) && promises.purged == Offset::ZERO
 }
@@ -139,19 +139,19 @@ pub fn found(log: &Log, offset: Offset) -> String {
 
 impl OneReplica<'_> {
     /// Returns the promises about its partition.
-    pub fn promises(&self) -> &Promises {
+    pub(crate) fn promises(&self) -> &Promises {
         self.ledger.promises(self.partition)
     }
 
     /// Whether the broker is the leader that the controller decided on. A lossy broker does not count: it is down and
     /// is replaced before it returns.
-    pub fn leads(&self) -> bool {
+    pub(crate) fn leads(&self) -> bool {
         let decided = self.promises().decided.and_then(|(_, leader)| leader);
         decided == Some(self.broker) && !self.ledger.is_lossy(self.broker)
     }
 
     /// Returns the records of a workload in the log of the leader. Other replicas have none.
-    pub fn records_in(&self, workload: Range<u32>) -> impl Iterator<Item = (Offset, RecordId)> + '_ {
+    pub(crate) fn records_in(&self, workload: Range<u32>) -> impl Iterator<Item = (Offset, RecordId)> + '_ {
         let leads = self.leads();
         let records = self.log.records(self.log.start(), self.log.end());
         let records = records.map(|(offset, record, _)| (offset, record));
@@ -159,12 +159,12 @@ impl OneReplica<'_> {
     }
 
     /// Whether the loss of a record at this offset is [declared](Ledger::loss_is_declared).
-    pub fn loss_is_declared(&self, offset: Offset) -> bool {
+    pub(crate) fn loss_is_declared(&self, offset: Offset) -> bool {
         self.ledger.loss_is_declared(self.partition, offset)
     }
 
     /// Fails unless this record is at this offset. `was` describes the promise about the record, `role` the broker.
-    pub fn must_hold(&self, offset: Offset, record: RecordId, was: &str, role: &str) -> Result<(), Failure> {
+    pub(crate) fn must_hold(&self, offset: Offset, record: RecordId, was: &str, role: &str) -> Result<(), Failure> {
         match self.record_at(offset) {
             Some((stands, _)) if stands == record => Ok(()),
             Some(_) | None => Err(self.lacks(offset, record, was, role)),
@@ -172,7 +172,7 @@ impl OneReplica<'_> {
     }
 
     /// Fails unless the log has every committed record in the right leader epoch. Records with an excuse are exempt.
-    pub fn must_hold_committed(&self, role: &str) -> Result<(), Failure> {
+    pub(crate) fn must_hold_committed(&self, role: &str) -> Result<(), Failure> {
         if self.promises().are_all_in(self.log) {
             return Ok(());
         }
@@ -288,7 +288,7 @@ fn is_served(world: &World<'_>) -> bool {
 }
 
 /// Returns all existing partitions, except those of topics with a pending deletion.
-pub fn partitions<'w>(world: &'w World<'_>) -> impl Iterator<Item = (Partition, &'w PartitionState)> {
+pub(crate) fn partitions<'w>(world: &'w World<'_>) -> impl Iterator<Item = (Partition, &'w PartitionState)> {
     let config = world.config();
     let doomed = match config.has_zookeeper().then(|| world.get(Slot::ZooKeeper)) {
         Some(Value::ZooKeeper(tree)) => &tree.doomed[..],
@@ -348,7 +348,7 @@ impl<'w, 'm> Quiet<'w, 'm> {
     }
 
     /// Whether this broker runs, and was neither asked to stop nor unregistered.
-    pub fn is_up(&self, id: BrokerId) -> bool {
+    pub(crate) fn is_up(&self, id: BrokerId) -> bool {
         !matches!(
             life(self.0, id).stage,
             Stage::Down | Stage::Stopping | Stage::Leaving(_)
@@ -372,23 +372,23 @@ impl<'w, 'm> Quiet<'w, 'm> {
     }
 
     /// Whether this broker is shutting down.
-    pub fn is_stopping(&self, id: BrokerId) -> bool {
+    pub(crate) fn is_stopping(&self, id: BrokerId) -> bool {
         matches!(life(self.0, id).stage, Stage::Stopping | Stage::Leaving(_))
     }
 
     /// Whether this broker halted because of a partition's log and was not restarted since.
-    pub fn gave_up(&self, id: BrokerId) -> bool {
+    pub(crate) fn gave_up(&self, id: BrokerId) -> bool {
         life(self.0, id).gave_up
     }
 
     /// Returns the leader that the controller decided on, if it is up and leads in the current epoch.
-    pub fn serving_leader(&self, partition: Partition, state: &PartitionState) -> Option<BrokerId> {
+    pub(crate) fn serving_leader(&self, partition: Partition, state: &PartitionState) -> Option<BrokerId> {
         let leader = state.leader.filter(|id| self.is_up(*id))?;
         self.leading(leader, partition, state).map(|_| leader)
     }
 
     /// Returns the serving leader of a partition if it completes appends with `acks=all`, and its topic was never deleted.
-    pub fn writable_leader(&self, partition: Partition) -> Option<BrokerId> {
+    pub(crate) fn writable_leader(&self, partition: Partition) -> Option<BrokerId> {
         let (config, cluster) = (self.0.config(), self.cluster());
         let state = cluster.partition(partition)?;
         let asked = usize::from(cluster.topic(config.placed(partition).topic)?.min_isr);
@@ -399,7 +399,7 @@ impl<'w, 'm> Quiet<'w, 'm> {
     }
 
     /// Returns an ISR member without a replica in the leader's view. ZooKeeper stores ISR and assignment separately.
-    pub fn stranger(&self, leader: BrokerId, partition: Partition, state: &PartitionState) -> Option<BrokerId> {
+    pub(crate) fn stranger(&self, leader: BrokerId, partition: Partition, state: &PartitionState) -> Option<BrokerId> {
         let leading = self.leading(leader, partition, state)?;
         let knows = |id: &BrokerId| *id == leader || leading.peer(*id).is_some();
         state.isr.iter().copied().find(|id| !knows(id))

@@ -19,7 +19,7 @@ use super::shared::{OneReplica, Quiet, ledger, log};
 use crate::clients::Clients;
 
 /// Claim, formula, assumptions and source.
-pub const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "transaction-ends",
     claim: "Each transaction is committed or aborted.",
     formula: "∀t ∈ Transactions, p ∈ partitions(t) : open(t, p) ⇝ marked(t, p)",

@@ -50,11 +50,6 @@ impl Sampling {
         }
     }
 
-    /// Sets the maximum number of steps in a walk.
-    pub fn steps_max(self, steps_max: usize) -> Self {
-        Self { steps_max, ..self }
-    }
-
     /// Walks through `system` until a property is violated or all seeds are used.
     pub fn run<S: System>(&self, system: &S) -> Sampled<S> {
         let mut judge = Judge::new(system);

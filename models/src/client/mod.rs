@@ -14,10 +14,8 @@ use crate::terms::choices::METADATA_BROKER;
 use crate::terms::ids::{BrokerId, Brokers, ClientId, LeaderEpoch, Node, Partition, TopicId};
 use crate::terms::{Code, Timer};
 
-pub use consumer::{
-    on_fetch_response, on_list_offsets_response, on_poll, on_read_replica_expired, on_validation_response,
-};
-pub use producer::{on_delivery_timeout, on_produce_response, on_request_timeout, on_retry, on_send, on_send_next};
+pub use consumer::{on_poll, on_read_replica_expired};
+pub use producer::{on_delivery_timeout, on_request_timeout, on_retry, on_send, on_send_next};
 pub use relay::on_relay;
 pub use response::on_response;
 

@@ -105,7 +105,7 @@ impl Config {
     }
 
     /// Returns an upper bound of a partition's end offset after all workloads, without retries. A member stops to poll there.
-    pub fn planned_end(&self, partition: Partition) -> Offset {
+    pub(crate) fn planned_end(&self, partition: Partition) -> Offset {
         let written = |client: ClientId| {
             let records = self.records_of(client).len();
             match (

@@ -149,12 +149,12 @@ impl Coordination {
     }
 
     /// Returns true if a client is a member with `isolation.level=read_committed`.
-    pub fn reads_committed(&self, client: ClientId) -> bool {
+    pub(crate) fn reads_committed(&self, client: ClientId) -> bool {
         self.members.get(&client).is_some_and(|own| own.reads_committed)
     }
 
     /// Returns the partition whose leader coordinates the group of a member.
-    pub fn home_of(&self, member: ClientId) -> Partition {
+    pub(crate) fn home_of(&self, member: ClientId) -> Partition {
         self.group(self.members[&member].group).home
     }
 

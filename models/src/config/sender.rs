@@ -123,7 +123,7 @@ impl Settings {
     }
 
     /// Returns the length of a timer.
-    pub fn span(&self, timer: BatchTimer) -> Span {
+    pub(crate) fn span(&self, timer: BatchTimer) -> Span {
         match (timer, self.stickiness) {
             (BatchTimer::Linger, _) => self.linger,
             (BatchTimer::Backoff(doubled), _) => {

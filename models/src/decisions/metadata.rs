@@ -14,12 +14,12 @@ impl Cluster {
     }
 
     /// Adds the rows of the topics and partitions that a larger configuration appends.
-    pub fn widen(&mut self, config: &Config) {
+    pub(crate) fn widen(&mut self, config: &Config) {
         self.grow(config.topics.len(), config.partitions.len());
     }
 
     /// Deletes a topic and its partitions, if it exists.
-    pub fn delete(&mut self, config: &Config, topic: TopicIndex) {
+    pub(crate) fn delete(&mut self, config: &Config, topic: TopicIndex) {
         if self.topic(topic).is_some() {
             for partition in config.partitions_of(topic) {
                 self.apply(&Record::NoPartition(partition));
@@ -33,7 +33,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the partition does not exist.
-    pub fn proposed(&self, config: &Config, alter: &AlterPartition) -> Result<&PartitionState, Code> {
+    pub(crate) fn proposed(&self, config: &Config, alter: &AlterPartition) -> Result<&PartitionState, Code> {
         let same = self.topic_id(config.placed(alter.partition).topic) == alter.topic;
         let concerned = same || self.controller_rules(config).topic_identity() != TopicIdentity::Id;
         let state = self.partition(alter.partition).filter(|_| concerned);
@@ -42,7 +42,7 @@ impl Cluster {
 
     /// `min.insync.replicas` according to the controller: capped at the replica count of the topic's first partition.
     /// Kafka: `ReplicationControlManager.getTopicEffectiveMinIsr`.
-    pub fn min_isr_of_topic(&self, config: &Config, features: Rules<'_>, partition: Partition) -> usize {
+    pub(crate) fn min_isr_of_topic(&self, config: &Config, features: Rules<'_>, partition: Partition) -> usize {
         let first = config.partitions_of(config.placed(partition).topic).next();
         // No release looks at the partition itself, although its leader does (the finding `first-partition`).
         let first = first.filter(|first| *first != partition && !features.elr_own_minimum().is_on());

@@ -18,10 +18,10 @@ use crate::terms::supplied;
 pub type Choose<'c> = &'c mut dyn FnMut(&'static str, usize) -> usize;
 
 /// Label for the choice of the first broker.
-pub const START: &str = "where the placement begins";
+const START: &str = "where the placement begins";
 
 /// Label for the choice of the next broker, in the random order of each later round.
-pub const ORDER: &str = "the next broker of the round";
+const ORDER: &str = "the next broker of the round";
 
 /// Places the replicas of `partitions` partitions, with the preferred leader first.
 ///
@@ -52,7 +52,7 @@ pub fn striped(brokers: &[BrokerId], partitions: usize, copies: usize, choose: C
 
 /// Places replicas as [`striped`] does, but uses fenced brokers only if there are too few unfenced ones. Fenced brokers come last in each
 /// row. Returns no rows without an unfenced broker, or for more copies than brokers.
-pub fn unfenced_first(
+fn unfenced_first(
     unfenced: &[BrokerId],
     fenced: &[BrokerId],
     partitions: usize,
@@ -98,19 +98,9 @@ impl Origin {
     }
 }
 
-/// Like [`of_new_from`], beginning with the first broker.
-pub fn of_new(
-    config: &Config,
-    partitions: &[Partition],
-    unfenced: &[BrokerId],
-    fenced: &[BrokerId],
-) -> Option<Vec<Brokers>> {
-    of_new_from(Origin::FirstBroker, config, partitions, unfenced, fenced)
-}
-
 /// Returns the replicas for new partitions of one topic, either given by the operator or placed. Returns `None` if there are too few
 /// brokers.
-pub fn of_new_from(
+pub(crate) fn of_new_from(
     origin: Origin,
     config: &Config,
     partitions: &[Partition],
@@ -145,7 +135,7 @@ pub(crate) fn of_recreated(config: &Config, cluster: &Cluster, partitions: &[Par
 }
 
 /// Label for the choice of the distance between the first and the second replica.
-pub const SHIFT: &str = "how far behind the first replica the second one is";
+const SHIFT: &str = "how far behind the first replica the second one is";
 
 /// Places the replicas of the partitions from `from` on, with the preferred leader first, along a fixed order of brokers.
 ///

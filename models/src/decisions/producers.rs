@@ -52,7 +52,7 @@ pub fn states<'b>(batches: impl IntoIterator<Item = &'b Batch>) -> BTreeMap<i64,
 ///
 /// # Errors
 /// If its epoch is outdated, or its sequence number is neither the next nor a recent one.
-pub fn admit(batches: &[Batch], start: Offset, stamp: Stamp, rules: &Rules) -> Result<Option<Offset>, Code> {
+pub(crate) fn admit(batches: &[Batch], start: Offset, stamp: Stamp, rules: &Rules) -> Result<Option<Offset>, Code> {
     admit_several(batches, start, (stamp, 1), rules)
 }
 
@@ -60,7 +60,7 @@ pub fn admit(batches: &[Batch], start: Offset, stamp: Stamp, rules: &Rules) -> R
 ///
 /// # Errors
 /// As [`admit`].
-pub fn admit_several(
+pub(crate) fn admit_several(
     batches: &[Batch],
     start: Offset,
     (stamp, records): (Stamp, usize),
@@ -97,7 +97,7 @@ pub fn admit_several(
 }
 
 /// Returns true if a follower with these batches refuses the next one of its leader. Kafka: `ProducerAppendInfo` before KAFKA-6003.
-pub fn follower_refuses(batches: &[Batch], next: &Batch, rules: &Rules) -> bool {
+pub(crate) fn follower_refuses(batches: &[Batch], next: &Batch, rules: &Rules) -> bool {
     let is_unknown = |stamp: &Stamp| stamp.sequence != 0 && !states(batches).contains_key(&stamp.producer.id);
     !rules.follower_any_sequence.is_on()
         && matches!(next.header.as_deref(), Some(Header::Data(stamp)) if is_unknown(stamp))
@@ -134,7 +134,12 @@ pub fn unverified(error: CoordinatorError, version: Version) -> Code {
 ///
 /// # Errors
 /// If the log has a later producer epoch or a marker of a later coordinator, or if the marker belongs to an earlier transaction.
-pub fn admit_marker(batches: &[Batch], marker: Marker, coordinator: LeaderEpoch, rules: &Rules) -> Result<(), Code> {
+pub(crate) fn admit_marker(
+    batches: &[Batch],
+    marker: Marker,
+    coordinator: LeaderEpoch,
+    rules: &Rules,
+) -> Result<(), Code> {
     let Some(ProducerState { entry, .. }) = states(batches).remove(&marker.producer.id) else {
         return Ok(());
     };
@@ -176,7 +181,7 @@ pub fn decided(batches: &[Batch], end: Offset) -> Vec<(RecordId, TxnResult)> {
 }
 
 /// Returns the offsets of the records that a marker has aborted. Kafka: `TransactionIndex`.
-pub fn aborted(batches: &[Batch]) -> Vec<Offset> {
+pub(crate) fn aborted(batches: &[Batch]) -> Vec<Offset> {
     let is_aborted = |at: usize, id: i64| {
         let end = batches[at..].iter().find_map(|later| match later.header.as_deref() {
             Some(Header::Marker(marker, _)) if marker.producer.id == id => Some(marker.outcome),
@@ -193,7 +198,7 @@ pub fn aborted(batches: &[Batch]) -> Vec<Offset> {
 
 impl ProducerState {
     /// Returns true if a marker at the offset `since` or later has ended the transaction of a batch with this epoch.
-    pub fn has_ended(&self, epoch: i16, since: Offset, version: Version) -> bool {
+    pub(crate) fn has_ended(&self, epoch: i16, since: Offset, version: Version) -> bool {
         // With version 2, a marker with the epoch of the batch ends the previous transaction.
         let is_previous = |own| version == Version::Two && own == epoch;
         self.marker

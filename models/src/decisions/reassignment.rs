@@ -44,7 +44,7 @@ impl Assignment {
 
     /// Returns the assignment for a new target, as a controller with ZooKeeper computes it from the replicas before any reassignment. All
     /// lists keep the order of the full replica list. Kafka: `ReplicaAssignment.reassignTo`.
-    pub fn reassign_to(&self, target: &[BrokerId]) -> Self {
+    pub(crate) fn reassign_to(&self, target: &[BrokerId]) -> Self {
         let origin = self.origin();
         let replicas: Brokers = target.iter().copied().chain(difference(&origin, target)).collect();
         Self {
@@ -55,7 +55,7 @@ impl Assignment {
     }
 
     /// Returns true if the ISR includes all target replicas. With ZooKeeper, this completes the reassignment.
-    pub fn is_done(&self, isr: &[BrokerId]) -> bool {
+    pub(crate) fn is_done(&self, isr: &[BrokerId]) -> bool {
         self.target().iter().all(|id| isr.contains(id))
     }
 

@@ -30,7 +30,7 @@ impl Cluster {
     }
 
     /// Returns the release in the registration of a controller, if it has one.
-    pub fn controller_registration(&self, config: &Config, id: ControllerId) -> Option<Release> {
+    pub(crate) fn controller_registration(&self, config: &Config, id: ControllerId) -> Option<Release> {
         let first = &config.releases;
         let was_registered = first.levels.get(Feature::Metadata) >= metadata_version::CONTROLLER_REGISTRATION;
         let changed = self.versions().and_then(|versions| versions.controllers.get(&id));
@@ -39,7 +39,7 @@ impl Cluster {
 
     /// Returns the epoch of a broker's last registration. An unregistered broker still sends it.
     #[inline]
-    pub fn last_broker_epoch(&self, id: BrokerId) -> Option<BrokerEpoch> {
+    pub(crate) fn last_broker_epoch(&self, id: BrokerId) -> Option<BrokerEpoch> {
         let removed = || self.versions()?.unregistered.get(&id).map(|(epoch, _)| *epoch);
         self.broker(id).map(|registration| registration.epoch).or_else(removed)
     }
@@ -51,7 +51,7 @@ impl Cluster {
     }
 
     /// Returns true if the level asks for directories, and the broker has registered below that level.
-    pub fn lacks_directories(&self, config: &Config, id: BrokerId) -> bool {
+    pub(crate) fn lacks_directories(&self, config: &Config, id: BrokerId) -> bool {
         let has_directories = |levels: Levels| levels.get(Feature::Metadata) >= metadata_version::DIRECTORIES;
         self.versions()
             .is_some_and(|versions| !versions.with_directories.contains(&id))

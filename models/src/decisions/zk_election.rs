@@ -34,21 +34,21 @@ pub fn offline(state: &PartitionState, live: impl Fn(BrokerId) -> bool, unclean:
 }
 
 /// Elects the first replica, if it is live and in the ISR. Kafka: `preferredReplicaPartitionLeaderElection`.
-pub fn preferred(state: &PartitionState, live: impl Fn(BrokerId) -> bool) -> Option<Outcome> {
+pub(crate) fn preferred(state: &PartitionState, live: impl Fn(BrokerId) -> bool) -> Option<Outcome> {
     let first = state.replicas.first().copied()?;
     let may = live(first) && state.isr.contains(&first);
     may.then(|| (led(state, first, state.isr.clone()), Choice::Clean))
 }
 
 /// Elects a leader from the target replicas of a reassignment. Kafka: `reassignPartitionLeaderElection`.
-pub fn reassigned(state: &PartitionState, live: impl Fn(BrokerId) -> bool) -> Option<Outcome> {
+pub(crate) fn reassigned(state: &PartitionState, live: impl Fn(BrokerId) -> bool) -> Option<Outcome> {
     let may = |id: &BrokerId| live(*id) && state.isr.contains(id);
     let leader = state.replicas.iter().copied().find(may)?;
     Some((led(state, leader, state.isr.clone()), Choice::Clean))
 }
 
 /// Returns the same leader and ISR with the next leader epoch. Kafka: `KafkaController.updateLeaderEpoch`.
-pub fn next_epoch(state: &PartitionState) -> PartitionState {
+pub(crate) fn next_epoch(state: &PartitionState) -> PartitionState {
     PartitionState {
         leader_epoch: state.leader_epoch.next(),
         partition_epoch: state.partition_epoch.next(),
@@ -57,7 +57,7 @@ pub fn next_epoch(state: &PartitionState) -> PartitionState {
 }
 
 /// Elects another leader than a broker that is shutting down. Kafka: `controlledShutdownPartitionLeaderElection`.
-pub fn controlled_shutdown(
+pub(crate) fn controlled_shutdown(
     state: &PartitionState,
     live: impl Fn(BrokerId) -> bool,
     stops: impl Fn(BrokerId) -> bool,
@@ -70,7 +70,7 @@ pub fn controlled_shutdown(
 
 /// Removes an offline replica from leadership and ISR. The last member of an ISR stays in it. Returns `None` if the replica is not in the
 /// ISR. Kafka: `ZkReplicaStateMachine.doRemoveReplicasFromIsr`.
-pub fn without_replica(state: &PartitionState, gone: BrokerId) -> Option<PartitionState> {
+pub(crate) fn without_replica(state: &PartitionState, gone: BrokerId) -> Option<PartitionState> {
     if !state.isr.contains(&gone) {
         return None;
     }
@@ -115,7 +115,7 @@ pub fn without_state(replicas: &[BrokerId]) -> PartitionState {
 }
 
 /// Returns true if the partition never had a leader. With ZooKeeper only such a partition has an empty ISR.
-pub fn is_new(state: &PartitionState) -> bool {
+pub(crate) fn is_new(state: &PartitionState) -> bool {
     state.isr.is_empty()
 }
 

@@ -18,14 +18,15 @@
 
 mod coordinator;
 mod groups;
-pub mod leader;
+pub(crate) mod leader;
 mod loading;
-pub mod offsets;
+pub(crate) mod offsets;
 pub mod runtime;
 mod side;
 mod transactions;
-pub mod unloading;
+pub(crate) mod unloading;
 
-pub use coordinator::{on_call, on_replica_changed, on_request_failed, on_storage_failed, on_timer, timers};
+pub(crate) use coordinator::{on_call, on_replica_changed, on_request_failed, on_storage_failed, on_timer, timers};
 pub use groups::stored_group;
-pub use side::{CoordinatorSide, Cost};
+pub use side::CoordinatorSide;
+pub(crate) use side::Cost;

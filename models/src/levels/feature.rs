@@ -69,7 +69,7 @@ impl Feature {
     }
 
     /// Returns the level that belongs to a metadata version. Kafka: `Feature.defaultLevel`.
-    pub const fn default_level(self, metadata_version: u16) -> u16 {
+    pub(crate) const fn default_level(self, metadata_version: u16) -> u16 {
         match (self, metadata_version) {
             (Self::Metadata, level) => level,
             (Self::Transaction, 24..) | (Self::Share, 31..) => 2,

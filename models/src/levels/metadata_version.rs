@@ -5,17 +5,17 @@ use crate::rules::RELEASES;
 /// 3.3-IV3, the lowest level of the releases from 4.0 on.
 pub const MINIMUM: u16 = 7;
 /// 3.5-IV1: fetches carry the broker epoch (KIP-903).
-pub const BROKER_EPOCHS: u16 = 10;
+pub(crate) const BROKER_EPOCHS: u16 = 10;
 /// 3.6-IV0: a shrink of the ISR keeps the leader epoch (KAFKA-15021).
-pub const SHRINK_KEEPS_EPOCH: u16 = 12;
+pub(crate) const SHRINK_KEEPS_EPOCH: u16 = 12;
 /// 3.7-IV0: controllers register (KIP-919).
-pub const CONTROLLER_REGISTRATION: u16 = 15;
+pub(crate) const CONTROLLER_REGISTRATION: u16 = 15;
 /// 3.7-IV2: registrations and partitions have directories (KIP-858).
-pub const DIRECTORIES: u16 = 17;
+pub(crate) const DIRECTORIES: u16 = 17;
 /// 4.0-IV1: the records of partitions have eligible leader replicas (KIP-966).
-pub const ELR_RECORDS: u16 = 23;
+pub(crate) const ELR_RECORDS: u16 = 23;
 /// 4.4-IV2: controllers can be unregistered.
-pub const CONTROLLER_UNREGISTRATION: u16 = 33;
+pub(crate) const CONTROLLER_UNREGISTRATION: u16 = 33;
 
 /// The levels from before KRaft was ready for production. The later ones are in [`RELEASES`].
 const EARLY: [(&str, bool); 3] = [("3.0-IV1", true), ("3.1-IV0", false), ("3.2-IV0", true)];
@@ -48,7 +48,7 @@ pub fn parse(text: &str) -> Option<u16> {
 }
 
 /// Returns true if the level has changed the records, so that a cluster cannot return to a lower one.
-pub fn changes_records(level: u16) -> bool {
+fn changes_records(level: u16) -> bool {
     row(level).is_some_and(|(_, changes)| changes)
 }
 

@@ -15,7 +15,7 @@
 pub mod consumer;
 mod numbering;
 pub mod producer;
-pub mod subscription;
+pub(crate) mod subscription;
 mod transaction;
 pub mod transactional;
 

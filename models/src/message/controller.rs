@@ -55,7 +55,7 @@ pub struct AlterPartition {
 
 impl AlterPartition {
     /// The id that the response refers to.
-    pub fn id(&self) -> ProposalId {
+    pub(crate) fn id(&self) -> ProposalId {
         ProposalId {
             topic: self.topic,
             leader_epoch: self.leader_epoch,

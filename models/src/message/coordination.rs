@@ -68,7 +68,7 @@ pub struct Marking {
 
 impl Call {
     /// Returns the lane that carries the message.
-    pub fn lane(&self) -> Lane {
+    pub(crate) fn lane(&self) -> Lane {
         match self {
             Self::Group(..) | Self::GroupResponse(..) | Self::Produce(..) => Lane::Client,
             Self::Transaction(..) | Self::TransactionResponse(..) | Self::CommitInTransaction(..) => Lane::Client,

@@ -29,7 +29,7 @@ pub enum MigrationMsg {
 
 impl MigrationMsg {
     /// The lane that carries the message.
-    pub fn lane(&self) -> Lane {
+    pub(crate) fn lane(&self) -> Lane {
         match self {
             Self::Register(..) => Lane::Control,
             Self::Full(..) => Lane::Channel,

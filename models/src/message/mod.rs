@@ -21,14 +21,14 @@
 //! | `Read 0`, `ReadAnswer 0 m1@0 end 1` | a consumer's fetch and its response |
 //! | `12.345s`, `(1, 100)` | a virtual time, truncated to milliseconds; a probability of 1 in 100 |
 
-pub(crate) mod command;
-pub(crate) mod controller;
+mod command;
+mod controller;
 pub mod coordination;
 pub mod log_info;
 pub mod migration;
 pub mod producing;
 pub mod raft;
-pub(crate) mod relayed;
+mod relayed;
 pub(crate) mod replication;
 mod text;
 pub mod upgrade;
@@ -233,7 +233,7 @@ pub enum Msg {
 
 impl Msg {
     /// The lane that carries the message.
-    pub fn lane(&self) -> Lane {
+    pub(crate) fn lane(&self) -> Lane {
         match self {
             Self::Register { .. } | Self::DuplicateRegistration => Lane::Control,
             Self::Heartbeat(..) | Self::HeartbeatAnswer(..) | Self::OnlineDirectories(..) => Lane::Control,
@@ -289,7 +289,7 @@ impl Msg {
     }
 
     /// Whether the sender's session ends with this message.
-    pub fn is_farewell(&self) -> bool {
+    pub(crate) fn is_farewell(&self) -> bool {
         matches!(self, Self::Zk(_, request) if **request == zookeeper::Request::Close)
     }
 

@@ -165,7 +165,7 @@ pub enum Notice {
 
 impl Msg {
     /// Returns true unless a receiver in epoch `to`, which waits for `waiting`, would ignore this message.
-    pub fn matters(&self, to: Epoch, waiting: Waiting) -> bool {
+    pub(crate) fn matters(&self, to: Epoch, waiting: Waiting) -> bool {
         let waits_for = |ballot| match ballot {
             Ballot::Binding => waiting == Waiting::Votes,
             Ballot::Pre => waiting == Waiting::PreVotes,
@@ -180,7 +180,7 @@ impl Msg {
         }
     }
 
-    pub fn lane(&self) -> Lane {
+    pub(crate) fn lane(&self) -> Lane {
         match self {
             Self::Vote(_) | Self::Begin(_) | Self::End(..) | Self::Fetch(_) | Self::FetchSnapshot(..) => Lane::Ask,
             Self::Notice(_) => Lane::Ask,

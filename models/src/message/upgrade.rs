@@ -46,7 +46,7 @@ impl UpdateFeatures {
 
 impl UpgradeCommand {
     /// Returns true if the command acts on the host of a node. The others are requests to the active controller.
-    pub fn is_for_host(&self) -> bool {
+    pub(crate) fn is_for_host(&self) -> bool {
         matches!(self, Self::RestartAs(..) | Self::FormatStandalone(_))
     }
 }
@@ -79,7 +79,7 @@ pub enum UpgradeMsg {
 }
 
 impl UpgradeMsg {
-    pub fn lane(self) -> Lane {
+    pub(crate) fn lane(self) -> Lane {
         match self {
             Self::Register(_) | Self::Amend(_) | Self::Unsupported(_) => Lane::Control,
             Self::RegisterController(..) | Self::RemoveVoter(_) | Self::AddVoter(_) => Lane::Ask,

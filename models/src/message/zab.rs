@@ -64,12 +64,12 @@ pub enum Msg {
 
 impl Msg {
     /// Returns true for messages between a server and the leader about the session of this client.
-    pub fn is_about_session_of(&self, client: NodeId) -> bool {
+    pub(crate) fn is_about_session_of(&self, client: NodeId) -> bool {
         matches!(self, Self::Revalidate(id) | Self::Validated(id) | Self::Moved(id) if *id == client)
     }
 
     /// Returns true for messages between a client and its server.
-    pub fn is_of_client(&self) -> bool {
+    pub(crate) fn is_of_client(&self) -> bool {
         match self {
             Self::Connect(_) | Self::Read | Self::Write(_) => true,
             Self::Tree(_) | Self::Written(..) | Self::Closed => true,
@@ -81,7 +81,7 @@ impl Msg {
     }
 
     /// Returns the lane. A server opens the connection to its leader.
-    pub fn lane(&self) -> Lane {
+    pub(crate) fn lane(&self) -> Lane {
         match self {
             Self::Vote(_) | Self::Info(_) | Self::AckEpoch(..) | Self::Synced(..) | Self::Ack(..) | Self::Bye => {
                 Lane::Ask
@@ -171,7 +171,7 @@ pub fn txns(list: &[Txn]) -> impl fmt::Display + '_ {
 }
 
 /// Returns the zxid of the last transaction.
-pub fn last(list: &[Txn]) -> Zxid {
+pub(crate) fn last(list: &[Txn]) -> Zxid {
     list.last().map_or(Zxid::default(), |txn| txn.zxid)
 }
 

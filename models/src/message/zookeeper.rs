@@ -236,7 +236,7 @@ impl fmt::Display for Order {
 
 impl Order {
     /// Returns true if a server can respond from its own tree, without a transaction.
-    pub fn is_local(&self) -> bool {
+    pub(crate) fn is_local(&self) -> bool {
         match self {
             Self::Request(_, _, Request::Ping | Request::ReadBrokers | Request::ReadState(_)) => true,
             Self::Request(_, _, Request::ReadLogDirEvents) => true,

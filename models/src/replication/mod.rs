@@ -1,7 +1,7 @@
 //! The broker side of one partition, as leader or follower. Kafka: `Partition`, `ReplicaManager`,
 //! `ReplicaFetcherThread`.
 
-pub mod connection;
+pub(crate) mod connection;
 pub(crate) mod damage;
 mod follower;
 mod isr;
@@ -19,7 +19,7 @@ pub mod segments;
 mod sending;
 mod session;
 mod stamped;
-pub mod tiered;
+pub(crate) mod tiered;
 mod truncation;
 
 use crate::Context;
@@ -33,22 +33,25 @@ use crate::state::slots::{Slot, Value};
 use crate::terms::Batch;
 use crate::terms::ids::{BrokerId, Partition};
 
-pub use follower::{on_fetch_backoff, on_fetch_response, on_fetch_response_lost};
-pub use isr::{on_alter_lane_lost, on_alter_partition_response, on_isr_check, on_isr_retry, on_lag, on_propose};
-pub use later::on_continue;
-pub use leader::{on_checkpoint, on_delete_records, on_fetch, on_move_log, on_produce};
+pub(crate) use follower::{on_fetch_backoff, on_fetch_response, on_fetch_response_lost};
+pub(crate) use isr::{on_alter_lane_lost, on_alter_partition_response, on_isr_check, on_isr_retry, on_lag, on_propose};
+pub(crate) use later::on_continue;
+pub(crate) use leader::{on_checkpoint, on_delete_records, on_fetch, on_move_log, on_produce};
 pub(crate) use log_info::on_log_info_request;
-pub use ordered::{OrderedSide, on_leader_and_isr, on_metadata_updated, on_resend_isr_change, on_stop_replica};
-pub use publish::{StoppingSide, on_end, on_publish, on_publish_unless_stopping, on_wipe};
+pub use ordered::OrderedSide;
+pub(crate) use ordered::{on_leader_and_isr, on_metadata_updated, on_resend_isr_change, on_stop_replica};
+pub use publish::StoppingSide;
+pub(crate) use publish::{on_end, on_publish, on_publish_unless_stopping, on_wipe};
 pub(crate) use publish::{on_publish_change, on_publish_snapshot};
 pub(crate) use purgatory::on_follower_restarted;
-pub use purgatory::{on_fetch_lane_lost, on_fetch_wait, on_produce_wait};
+pub(crate) use purgatory::{on_fetch_lane_lost, on_fetch_wait, on_produce_wait};
 pub use reader::{Reader, remote_store};
-pub use reads::{on_consumer_fetch, on_delayed_read, on_list_offsets};
-pub use relayed::on_relayed;
+pub(crate) use reads::{on_consumer_fetch, on_delayed_read, on_list_offsets};
+pub(crate) use relayed::on_relayed;
 pub use remote_reads::{RemoteReadError, read_remote};
-pub use stamped::{Leadership, on_idempotent_produce};
-pub use truncation::{on_offsets_for_leader_epoch, on_offsets_for_leader_epoch_response, on_validate};
+pub use stamped::Leadership;
+pub(crate) use stamped::on_idempotent_produce;
+pub(crate) use truncation::{on_offsets_for_leader_epoch, on_offsets_for_leader_epoch_response, on_validate};
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// A partition on one broker, with the metadata that the broker has applied.

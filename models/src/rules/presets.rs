@@ -26,7 +26,7 @@ impl Features {
     };
 
     /// Rules of 4.1: the ISR keeps insertion order.
-    pub const KRAFT_4_1: Self = Self {
+    pub(crate) const KRAFT_4_1: Self = Self {
         isr_order: IsrOrder::Appended,
         last_known_at_loss: Switch::Off,
         standalone_check: Switch::Off,
@@ -34,7 +34,7 @@ impl Features {
     };
 
     /// Rules of 4.0: eligible leader replicas exist, but are disabled by default.
-    pub const KRAFT_4_0: Self = Self {
+    pub(crate) const KRAFT_4_0: Self = Self {
         elr: Switch::Off,
         last_known_acceptable: Switch::Off,
         activation_skips_fenced: Switch::Off,
@@ -63,7 +63,7 @@ impl Features {
     };
 
     /// Rules of 3.7: a reassignment completes when all added replicas are in sync.
-    pub const KRAFT_3_7: Self = Self {
+    pub(crate) const KRAFT_3_7: Self = Self {
         reassignment_completion: ReassignmentCompletion::AnyTarget,
         remote_start_largest: Switch::Off,
         remote_high_watermark: Switch::Off,
@@ -71,7 +71,7 @@ impl Features {
     };
 
     /// Rules of 3.6: the high watermark ignores `min.insync.replicas`, and elections ignore directories.
-    pub const KRAFT_3_6: Self = Self {
+    pub(crate) const KRAFT_3_6: Self = Self {
         hw_min_isr: Switch::Off,
         effective_min_isr: Switch::Off,
         follower_state: FollowerState::Split,
@@ -87,7 +87,7 @@ impl Features {
     };
 
     /// Rules of 3.5: every ISR shrink increments the leader epoch.
-    pub const KRAFT_3_5: Self = Self {
+    pub(crate) const KRAFT_3_5: Self = Self {
         shrink_keeps_epoch: Switch::Off,
         ..Self::KRAFT_3_6
     };
@@ -101,7 +101,7 @@ impl Features {
     };
 
     /// The data plane of KIP-320 (2.1) with the control plane of 3.9.
-    pub const KIP_320: Self = Self {
+    const KIP_320: Self = Self {
         truncation: Truncation::EpochAndEnd,
         fetched_epoch: Switch::Off,
         epoch_trim_at_end: Switch::Off,
@@ -118,7 +118,7 @@ impl Features {
     };
 
     /// The data plane of KIP-279 (2.0) with the control plane of 3.9.
-    pub const KIP_279: Self = Self {
+    const KIP_279: Self = Self {
         truncate_on: TruncateOn::LeaderChange,
         truncation_epoch: Switch::Off,
         longer_follower: LongerFollower::Halt,
@@ -130,7 +130,7 @@ impl Features {
     };
 
     /// The data plane of KIP-101 (0.11) with the control plane of 3.9.
-    pub const KIP_101: Self = Self {
+    const KIP_101: Self = Self {
         truncation: Truncation::EndOfEpoch,
         read_bounds: ReadBounds::Snapshot,
         ..Self::KIP_279
@@ -181,7 +181,7 @@ impl Features {
     /// Rules of 2.3 with ZooKeeper: consumers read only from leaders, and a leader tolerates ISR members without a
     /// replica.
     /// Reassignments follow KIP-455 (2.4) here and in older releases, because the model has no other implementation.
-    pub const ZK_2_3: Self = Self {
+    pub(crate) const ZK_2_3: Self = Self {
         redirect_by: RedirectBy::Nobody,
         read_bounds: ReadBounds::Reread,
         isr_unassigned: Switch::On,
@@ -194,7 +194,7 @@ impl Features {
     /// Rules of 2.1 with ZooKeeper: control requests carry no broker epoch. `reassignment_epoch` is on although the
     /// controller sent outdated epochs. Clients of that release did not send an epoch with their reads, but the model's
     /// clients do.
-    pub const ZK_2_1: Self = Self {
+    pub(crate) const ZK_2_1: Self = Self {
         consumer_epoch: Switch::Off,
         end_offset_gate: Switch::Off,
         control_broker_epoch: Switch::Off,
@@ -204,7 +204,7 @@ impl Features {
     };
 
     /// Rules of 2.0 with ZooKeeper: fetches carry no leader epoch, and a replaced controller can still write.
-    pub const ZK_2_0: Self = Self {
+    pub(crate) const ZK_2_0: Self = Self {
         truncation_epoch: Switch::Off,
         epoch_by_format: Switch::Off,
         fetch_epoch: Switch::Off,
@@ -214,7 +214,7 @@ impl Features {
     };
 
     /// Rules of 1.1 with ZooKeeper: the response with an epoch's end offset does not name the epoch.
-    pub const ZK_1_1: Self = Self {
+    pub(crate) const ZK_1_1: Self = Self {
         truncation: Truncation::EndOfEpoch,
         truncate_on: TruncateOn::LeaderChange,
         longer_follower: LongerFollower::Halt,
@@ -225,7 +225,7 @@ impl Features {
 
     /// Rules of 0.11 and 1.0 with ZooKeeper: a controller handles queued events after its session has expired. Reads
     /// determine the log end offset once. 1.1 introduced the second lookup.
-    pub const ZK_0_11: Self = Self {
+    pub(crate) const ZK_0_11: Self = Self {
         read_bounds: ReadBounds::Snapshot,
         expired_controller: ExpiredController::Continues,
         offline_directories: Switch::Off,
@@ -234,7 +234,7 @@ impl Features {
 
     /// Rules of 0.8.2 to 0.10.2, which the model does not distinguish. The controller handles one event at a time, as
     /// since 0.11. The threads of its earlier versions are not modelled.
-    pub const ZK_0_10: Self = Self {
+    pub(crate) const ZK_0_10: Self = Self {
         truncation: Truncation::HighWatermark,
         producer_state: Switch::Off,
         ..Self::ZK_0_11
@@ -245,7 +245,7 @@ impl Features {
     /// A follower truncates its log in every new leader epoch, and never halts its broker; 0.8.2 changed both.
     /// `min.insync.replicas` also came with 0.8.2. The model reads it here, too; set it to 1 for the behaviour of
     /// 0.8.1.
-    pub const ZK_0_8_1: Self = Self {
+    pub(crate) const ZK_0_8_1: Self = Self {
         truncate_on: TruncateOn::EveryEpoch,
         longer_follower: LongerFollower::Truncate,
         hw_file_complete: Switch::Off,

@@ -426,7 +426,7 @@ switch_values! {
 
 impl Race {
     /// Whether the step is split.
-    pub fn is_open(self) -> bool {
+    pub(crate) fn is_open(self) -> bool {
         self == Self::Open
     }
 }

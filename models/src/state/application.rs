@@ -124,7 +124,7 @@ pub enum Position {
 
 impl Position {
     /// Returns the offset that the member reads next, if it has one.
-    pub fn offset(self) -> Option<Offset> {
+    pub(crate) fn offset(self) -> Option<Offset> {
         match self {
             Self::At(offset) => Some(offset),
             Self::Unknown | Self::Latest | Self::Missing => None,
@@ -256,7 +256,7 @@ impl Application {
     }
 
     /// Returns true without a request that is in flight or waits.
-    pub fn is_idle(&self) -> bool {
+    pub(crate) fn is_idle(&self) -> bool {
         let (member, producer) = (self.job.subscriber(), self.job.numbering());
         self.network.asked.is_none()
             && member.is_none_or(|own| own.task.is_none() || own.has_stopped())

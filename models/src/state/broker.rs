@@ -68,7 +68,7 @@ impl Life {
     }
 
     /// Whether the next process would end by itself, as the last one did.
-    pub fn would_fail_again(&self) -> bool {
+    pub(crate) fn would_fail_again(&self) -> bool {
         self.host.would_fail_again() || self.directories.as_ref().is_some_and(|own| own.would_fail_again)
     }
 }
@@ -89,7 +89,7 @@ pub struct ControllerFence {
 impl ControllerFence {
     /// Whether the broker accepts requests of this sender. Kafka: `KafkaApis.isBrokerEpochStale`,
     /// `ReplicaManager.controllerEpoch`.
-    pub fn accepts(&mut self, rules: Rules<'_>, sender: &Sender) -> bool {
+    pub(crate) fn accepts(&mut self, rules: Rules<'_>, sender: &Sender) -> bool {
         let stale_life = sender.broker_epoch.is_some_and(|epoch| epoch < self.epoch);
         let stale_controller = sender.epoch < self.controller_epoch && rules.control_controller_epoch().is_on();
         if (stale_life && rules.control_broker_epoch().is_on()) || stale_controller {

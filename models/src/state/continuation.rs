@@ -56,7 +56,7 @@ pub struct Deletions {
 
 impl NextStep {
     /// Whether it is a request to the remote store, which can fail.
-    pub fn is_store_request(&self) -> bool {
+    pub(crate) fn is_store_request(&self) -> bool {
         use RemoteStep::{Delete, ReadEpochs, ReadProducers, Upload};
         matches!(
             self,

@@ -45,14 +45,14 @@ pub struct Read {
 
 impl ControlledShutdowns {
     /// Starts a shutdown, which all `others` have to confirm.
-    pub fn begin(&mut self, leaving: BrokerId, others: &[BrokerId]) {
+    pub(crate) fn begin(&mut self, leaving: BrokerId, others: &[BrokerId]) {
         others
             .iter()
             .for_each(|id| self.owe(*id, leaving, AwaitedEvent::Records));
     }
 
     /// Requires all `others` to read up to the current end of the log (before KAFKA-14292).
-    pub fn put_off(&mut self, leaving: BrokerId, others: &[BrokerId], end: Offset) {
+    pub(crate) fn put_off(&mut self, leaving: BrokerId, others: &[BrokerId], end: Offset) {
         let has_heard = |id: &&BrokerId| {
             self.debt(**id, leaving)
                 .is_none_or(|debt| debt.awaits != AwaitedEvent::Records)
@@ -64,7 +64,7 @@ impl ControlledShutdowns {
     }
 
     /// Records that a broker has applied the records of a shutdown.
-    pub fn applied(&mut self, by: BrokerId, leaving: BrokerId) {
+    pub(crate) fn applied(&mut self, by: BrokerId, leaving: BrokerId) {
         if self.debt(by, leaving).is_some() {
             self.owe(by, leaving, AwaitedEvent::Heartbeat(Offset::ZERO));
         }
@@ -86,18 +86,18 @@ impl ControlledShutdowns {
     }
 
     /// Handles a heartbeat, which confirms the shutdowns that its broker has read.
-    pub fn heard(&mut self, from: BrokerId, read: Read) {
+    pub(crate) fn heard(&mut self, from: BrokerId, read: Read) {
         let is_paid = |awaits| matches!(awaits, AwaitedEvent::Heartbeat(end) if end <= read.up_to);
         self.0.retain(|debt| debt.owed_by != from || !is_paid(debt.awaits));
     }
 
     /// Removes a broker that is fenced or registers again. It neither waits nor has to confirm.
-    pub fn forget(&mut self, id: BrokerId) {
+    pub(crate) fn forget(&mut self, id: BrokerId) {
         self.0.retain(|debt| debt.leaving != id && debt.owed_by != id);
     }
 
     /// Returns true if a broker has not confirmed this shutdown yet.
-    pub fn await_others(&self, leaving: BrokerId) -> bool {
+    pub(crate) fn await_others(&self, leaving: BrokerId) -> bool {
         self.0.iter().any(|debt| debt.leaving == leaving)
     }
 }

@@ -59,7 +59,7 @@ impl ZkServer {
     }
 
     /// Returns true if it can start an election without spending budget.
-    pub fn is_patient(&self) -> bool {
+    pub(crate) fn is_patient(&self) -> bool {
         self.patience > 0
     }
 
@@ -69,7 +69,7 @@ impl ZkServer {
     }
 
     /// Applies a mark to this server.
-    pub fn mark(&mut self, mark: Mark) {
+    pub(crate) fn mark(&mut self, mark: Mark) {
         match mark {
             Mark::Gone(id) => {
                 self.early.retain(|(client, _)| *client != id);
@@ -114,7 +114,7 @@ pub struct ZkSession {
 
 impl ZkSession {
     /// Resets the client when the broker's process starts or ends, and freezes its timers during a pause.
-    pub fn mark(&mut self, mark: Mark) {
+    pub(crate) fn mark(&mut self, mark: Mark) {
         match mark {
             Mark::Gone(_) => {
                 let last = self.last;

@@ -48,7 +48,7 @@ impl Host {
     }
 
     /// Returns true if the next process would end as the last one did.
-    pub fn would_fail_again(&self) -> bool {
+    pub(crate) fn would_fail_again(&self) -> bool {
         self.is_unsupported && self.installed == self.running
     }
 }

@@ -382,7 +382,7 @@ mod tests {
             let mut ledger = told(&[(broker(1), committed(M1, &[1, 2, 3], min_isr)), (client, acked(M1))]);
             ledger.record(broker(1), &lost(&[M1]));
             assert_eq!(ledger.loss_is_declared(P, Offset::ZERO), declared);
-            assert_eq!(!ledger.promises(P).acked[&Offset::ZERO].holds(), declared);
+            assert_eq!(ledger.promises(P).acked[&Offset::ZERO].copies.are_lost(), declared);
         }
     }
 

@@ -114,7 +114,7 @@ impl Log {
     }
 
     /// Assigns the log to a topic.
-    pub fn belong_to(&mut self, topic: TopicId) {
+    pub(crate) fn belong_to(&mut self, topic: TopicId) {
         self.topic = topic;
     }
 
@@ -206,7 +206,7 @@ impl Log {
     }
 
     /// The offset up to which records are committed, according to the high watermark in memory or on disk.
-    pub fn covered(&self) -> Offset {
+    pub(crate) fn covered(&self) -> Offset {
         if self.left_out {
             self.high_watermark.max(*self.checkpoint.read())
         } else {
@@ -247,7 +247,7 @@ impl Log {
 
     /// Drops the batches below an offset, as far as the checkpoint file has them as deleted. Returns that bound. Kafka:
     /// `UnifiedLog.deleteLogStartOffsetBreachedSegments`.
-    pub fn forget_below(&mut self, offset: Offset) -> Offset {
+    pub(crate) fn forget_below(&mut self, offset: Offset) -> Offset {
         let below = offset.min(self.saved_start);
         let count = self.journal.readable().partition_point(|batch| batch.end() <= below);
         if !self.journal.is_torn() && !self.has_irregular_files() {
@@ -266,14 +266,6 @@ impl Log {
     pub fn at(&self, offset: Offset) -> Option<(RecordId, LeaderEpoch)> {
         let batch = self.batch_at(offset)?;
         Some((batch.records[(offset.0 - batch.base.0) as usize], batch.epoch))
-    }
-
-    /// Returns the batches of [`Log::read_slice`], or none if that fails.
-    ///
-    /// Differs from Kafka: a fetch from the offset of a batch that a power loss has torn returns no records. Kafka returns an error, and the
-    /// follower retries for ever. This can hide an error of a consumer. The follower makes no progress in either.
-    pub fn read(&self, from: Offset, most: u8) -> SmallVec<[Batch; 1]> {
-        self.read_slice(from, most.into()).unwrap_or_default().batches
     }
 
     /// Returns the batches that the broker counts, from the first one that reaches `from` up to a torn one.
@@ -307,7 +299,7 @@ impl Log {
 
     /// Appends a batch of a message format without epochs. The batch still has its epoch for properties, but the epoch
     /// cache ignores it.
-    pub fn append_without_epoch(&mut self, batch: Batch) {
+    pub(crate) fn append_without_epoch(&mut self, batch: Batch) {
         assert!(batch.base >= self.end(), "the offsets of a log rise");
         // A follower copies the gaps of its leader (rule 2).
         if self.segments.is_some() || batch.base > self.end() {
@@ -318,7 +310,7 @@ impl Log {
     }
 
     /// Adds a leader epoch to the epoch cache. Kafka: `LeaderEpochFileCache.assign`.
-    pub fn assign_epoch(&mut self, epoch: LeaderEpoch, start: Offset) {
+    pub(crate) fn assign_epoch(&mut self, epoch: LeaderEpoch, start: Offset) {
         if self
             .epochs
             .last()
@@ -350,7 +342,7 @@ impl Log {
 
     /// The end offset of an epoch: the start offset of the next larger one. `None` if the given epoch is older or newer
     /// than all epochs of this log (KIP-101, before KIP-279).
-    pub fn end_by_next_epoch(&self, epoch: LeaderEpoch) -> Option<Offset> {
+    pub(crate) fn end_by_next_epoch(&self, epoch: LeaderEpoch) -> Option<Offset> {
         let ((first, _), (latest, _)) = (*self.epochs.first()?, *self.epochs.last()?);
         if epoch == latest {
             return Some(self.end());
@@ -446,7 +438,7 @@ impl Log {
     }
 
     /// Writes high watermark and log start offset to the checkpoint files.
-    pub fn write_checkpoint(&mut self) {
+    pub(crate) fn write_checkpoint(&mut self) {
         self.checkpoint.write(self.high_watermark);
         self.checkpoint.flush();
         self.left_out = false;
@@ -454,7 +446,7 @@ impl Log {
     }
 
     /// Writes the high watermark file without this partition.
-    pub fn leave_out_of_checkpoint(&mut self) {
+    pub(crate) fn leave_out_of_checkpoint(&mut self) {
         self.left_out = *self.checkpoint.read() > Offset::ZERO;
     }
 
@@ -464,7 +456,7 @@ impl Log {
     }
 
     /// Flushes all batches.
-    pub fn flush(&mut self) {
+    pub(crate) fn flush(&mut self) {
         self.journal.flush();
         if let Some(segments) = &mut self.segments {
             segments.recovery_point = None;
@@ -485,7 +477,7 @@ impl Log {
     }
 
     /// The log on disk, mutable. Only a power loss changes it directly.
-    pub fn journal_mut(&mut self) -> &mut Journal<Batch> {
+    fn journal_mut(&mut self) -> &mut Journal<Batch> {
         self.sums = Derived::default();
         &mut self.journal
     }
@@ -496,18 +488,18 @@ impl Log {
     }
 
     /// Records whether the last process has marked the log's end as intact, as the clean shutdown marker does.
-    pub fn trust(&mut self, trust: Trust) {
+    pub(crate) fn trust(&mut self, trust: Trust) {
         self.journal.trust(trust);
     }
 
     /// Removes the leader epochs without records.
-    pub fn drop_empty_epochs(&mut self) {
+    pub(crate) fn drop_empty_epochs(&mut self) {
         let end = self.end();
         self.epochs.retain(|(_, begun)| *begun < end);
     }
 
     /// Resets the values in memory to those on disk, because the process has ended.
-    pub fn forget_memory(&mut self) {
+    pub(crate) fn forget_memory(&mut self) {
         self.start = self.saved_start;
         if let Some(segments) = self.segments.as_mut().filter(|own| own.is_tiered) {
             segments.start = segments.first_base();

@@ -13,12 +13,12 @@ pub struct MissedHeartbeats(SmallVec<[(BrokerId, Silence); 2]>);
 
 impl MissedHeartbeats {
     /// Returns true if there is any cause for this broker.
-    pub fn concern(&self, id: BrokerId) -> bool {
+    pub(crate) fn concern(&self, id: BrokerId) -> bool {
         self.0.iter().any(|(other, _)| *other == id)
     }
 
     /// Adds a cause. If the process has ended, also removes its pause.
-    pub fn begin(&mut self, id: BrokerId, why: Silence) {
+    pub(crate) fn begin(&mut self, id: BrokerId, why: Silence) {
         if why == Silence::Missed {
             self.remove(id, Silence::Pause);
         }
@@ -28,14 +28,14 @@ impl MissedHeartbeats {
     }
 
     /// Removes a cause. The broker counts as silent until its next heartbeat arrives.
-    pub fn end(&mut self, id: BrokerId, why: Silence) {
+    pub(crate) fn end(&mut self, id: BrokerId, why: Silence) {
         if self.remove(id, why) {
             self.begin(id, Silence::Missed);
         }
     }
 
     /// Handles a heartbeat that arrived in order. Active causes stay, because they still block the next heartbeat.
-    pub fn heard(&mut self, id: BrokerId) {
+    pub(crate) fn heard(&mut self, id: BrokerId) {
         self.remove(id, Silence::Missed);
     }
 

@@ -42,13 +42,6 @@ pub struct Promise {
     pub copies: Copies,
 }
 
-impl Promise {
-    /// Whether the promise still holds, because enough disks have kept the record.
-    pub fn holds(&self) -> bool {
-        !self.copies.are_lost()
-    }
-}
-
 /// A committed record.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Commitment {

@@ -94,7 +94,7 @@ impl RaftManager {
     }
 
     /// Without a clock: returns true if the member can start an election without spending budget.
-    pub fn is_patient(&self) -> bool {
+    pub(crate) fn is_patient(&self) -> bool {
         self.patience > 0
     }
 
@@ -104,7 +104,7 @@ impl RaftManager {
     }
 
     /// Applies a mark to this member.
-    pub fn mark(&mut self, mark: Mark) {
+    pub(crate) fn mark(&mut self, mark: Mark) {
         let lost = |id| self.member.state().leader == Some(id) && !self.member.leads();
         match mark {
             Mark::Freeze => self.timers.freeze(),
@@ -181,7 +181,7 @@ impl QuorumController {
     }
 
     /// Applies a mark to this controller.
-    pub fn mark(&mut self, mark: Mark) {
+    pub(crate) fn mark(&mut self, mark: Mark) {
         let Controller {
             timers,
             silent,

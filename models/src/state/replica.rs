@@ -213,13 +213,13 @@ impl Leading {
     }
 
     /// The leader's view of a replica, mutable.
-    pub fn peer_mut(&mut self, id: BrokerId) -> Option<&mut Peer> {
+    pub(crate) fn peer_mut(&mut self, id: BrokerId) -> Option<&mut Peer> {
         let at = self.peers.binary_search_by_key(&id, |(id, _)| *id).ok()?;
         Some(&mut self.peers[at].1)
     }
 
     /// Replaces the set of other replicas, sorted by id. Keeps the state of those that stay.
-    pub fn know(&mut self, others: &[BrokerId]) {
+    pub(crate) fn know(&mut self, others: &[BrokerId]) {
         self.peers.retain(|(id, _)| others.contains(id));
         for id in others {
             if let Err(at) = self.peers.binary_search_by_key(id, |(id, _)| *id) {

@@ -174,7 +174,7 @@ impl Connection {
     }
 
     /// Returns true if there is a request, and each of its batches has a result.
-    pub fn is_complete(&self) -> bool {
+    pub(crate) fn is_complete(&self) -> bool {
         !self.batches.is_empty() && self.batches.iter().all(|(.., result)| result.is_some())
     }
 }

@@ -248,7 +248,7 @@ impl Links {
     }
 
     /// Restores the link in this direction.
-    pub fn open(&mut self, from: Node, to: Node) {
+    pub(crate) fn open(&mut self, from: Node, to: Node) {
         self.cut.retain(|link| *link != (from, to));
     }
 }
@@ -326,7 +326,7 @@ compile_clone_and_debug_once! {
 }
 
 /// All slots of a scenario with their initial values. All processes are down.
-pub fn layout(config: &Config) -> Vec<(Slot, Value)> {
+pub(crate) fn layout(config: &Config) -> Vec<(Slot, Value)> {
     let mut slots = alloc::vec![
         (Slot::Faults, Value::Faults(config.faults.clone())),
         (Slot::Links, Value::Links(Links::default())),
@@ -516,13 +516,13 @@ pub fn lanes_between(config: &Config, one: Node, other: Node) -> impl Iterator<I
 }
 
 /// The lanes to and from a node, in the order of [`lanes`].
-pub fn lanes_at(config: &Config, node: Node) -> impl Iterator<Item = (Node, Node, Lane)> + use<> {
+pub(crate) fn lanes_at(config: &Config, node: Node) -> impl Iterator<Item = (Node, Node, Lane)> + use<> {
     let lanes = lanes_of(config, &Part::at(config, node)).into_iter();
     lanes.filter(move |(from, to, _)| *from == node || *to == node)
 }
 
 /// All lanes of a scenario, with one entry per direction.
-pub fn lanes(config: &Config) -> Vec<(Node, Node, Lane)> {
+pub(crate) fn lanes(config: &Config) -> Vec<(Node, Node, Lane)> {
     lanes_of(config, &Part::whole(config))
 }
 
@@ -624,7 +624,7 @@ fn of_transactions(config: &Config) -> impl Iterator<Item = (Node, Node, Lane)> 
 }
 
 /// Queues of a broker's requests to the active controller. They wait there until the broker has found it.
-pub fn outbound(config: &Config, broker: BrokerId) -> Vec<Slot> {
+pub(crate) fn outbound(config: &Config, broker: BrokerId) -> Vec<Slot> {
     let lanes = core::iter::once(Lane::Control).chain(config.hosted(broker).map(Lane::Alter));
     lanes
         .map(|lane| Slot::Queue(Node::Broker(broker), Node::Controller, lane))

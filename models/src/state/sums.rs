@@ -51,7 +51,7 @@ pub(crate) struct LogSums(SmallVec<[u64; 2]>);
 
 impl LogSums {
     /// Adds the sum of a batch that is appended to `to`.
-    pub fn append(&mut self, to: &[Batch], batch: &Batch) {
+    pub(crate) fn append(&mut self, to: &[Batch], batch: &Batch) {
         if self.0.len() == to.len() {
             let before = self.0.last().copied().unwrap_or(0);
             self.0.push(before.wrapping_add(part(batch, batch.end())));
@@ -59,12 +59,12 @@ impl LogSums {
     }
 
     /// Keeps the sums of the first `keep` batches.
-    pub fn truncate(&mut self, keep: usize) {
+    pub(crate) fn truncate(&mut self, keep: usize) {
         self.0.truncate(keep);
     }
 
     /// Recomputes all sums.
-    pub fn renew(&mut self, batches: &[Batch]) {
+    pub(crate) fn renew(&mut self, batches: &[Batch]) {
         self.0.clear();
         for (at, batch) in batches.iter().enumerate() {
             self.append(&batches[..at], batch);
@@ -72,12 +72,12 @@ impl LogSums {
     }
 
     /// The sum over all these batches. `None` if their sums are unknown.
-    pub fn of_all(&self, batches: &[Batch]) -> Option<u64> {
+    pub(crate) fn of_all(&self, batches: &[Batch]) -> Option<u64> {
         (self.0.len() == batches.len()).then(|| self.0.last().copied().unwrap_or(0))
     }
 
     /// The sum over an offset range. `None` if the range exceeds the batches, or if their sums are unknown.
-    pub fn between(&self, batches: &[Batch], from: Offset, to: Offset) -> Option<u64> {
+    pub(crate) fn between(&self, batches: &[Batch], from: Offset, to: Offset) -> Option<u64> {
         let begins = batches.first().map_or(from, |batch| batch.base);
         let ends = batches.last().map_or(from, Batch::end);
         if self.0.len() != batches.len() || from < begins || to > ends || from > to {
@@ -121,7 +121,7 @@ pub struct CommittedSum {
 
 impl CommittedSum {
     /// The sum of a partition without committed records.
-    pub fn empty() -> Derived<Self> {
+    pub(crate) fn empty() -> Derived<Self> {
         Derived(Self {
             is_plain: true,
             ..Self::default()
@@ -129,7 +129,7 @@ impl CommittedSum {
     }
 
     /// Removes the first record.
-    pub fn forget(&mut self, offset: Offset, record: RecordId, epoch: LeaderEpoch) {
+    pub(crate) fn forget(&mut self, offset: Offset, record: RecordId, epoch: LeaderEpoch) {
         self.is_plain &= offset == self.start;
         self.start = offset.plus(1);
         self.sum = self.sum.wrapping_sub(of_record(offset, record, epoch));

@@ -93,12 +93,12 @@ impl ZooKeeper {
     }
 
     /// Returns the epoch of the broker's active session, if any.
-    pub fn session_epoch(&self, id: BrokerId) -> Option<BrokerEpoch> {
+    pub(crate) fn session_epoch(&self, id: BrokerId) -> Option<BrokerEpoch> {
         self.session(id).map(|session| session.epoch)
     }
 
     /// Marks a broker whose pings do not arrive. If its process has ended, also drops its waiting registration.
-    pub fn hears_no_more(&mut self, id: BrokerId, why: Silence) {
+    pub(crate) fn hears_no_more(&mut self, id: BrokerId, why: Silence) {
         self.silent.begin(id, why);
         if why == Silence::Missed {
             self.waiting.retain(|(other, _)| *other != id);

@@ -50,7 +50,7 @@ pub enum Code {
 
 impl Code {
     /// Returns true if a producer sends its batch again after this error. Kafka: `RetriableException`.
-    pub const fn is_retriable(self) -> bool {
+    pub(crate) const fn is_retriable(self) -> bool {
         matches!(
             self,
             Self::NotLeaderOrFollower

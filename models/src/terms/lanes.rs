@@ -59,7 +59,7 @@ impl Lane {
     }
 
     /// Returns true for the lanes between transaction coordinators and leaders.
-    pub const fn is_of_transactions(self) -> bool {
+    pub(crate) const fn is_of_transactions(self) -> bool {
         matches!(self, Self::Markers | Self::Verification)
     }
 }

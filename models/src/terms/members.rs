@@ -13,7 +13,7 @@ pub struct NodeId(pub u8);
 
 impl NodeId {
     /// The only client of a quorum with a single one. Clients are not members and never part of a [`NodeSet`].
-    pub const CLIENT: Self = Self::client(0);
+    pub(crate) const CLIENT: Self = Self::client(0);
 
     /// Returns the id of one of several clients.
     pub const fn client(number: u8) -> Self {
@@ -21,7 +21,7 @@ impl NodeId {
     }
 
     /// Returns true for ids of clients.
-    pub const fn is_client(self) -> bool {
+    pub(crate) const fn is_client(self) -> bool {
         self.0 & 0x80 != 0
     }
 }
@@ -67,7 +67,7 @@ impl NodeSet {
     pub const EMPTY: Self = Self(0);
 
     /// Maximum number of members. Higher ids belong to clients.
-    pub const MEMBERS_MAX: usize = 127;
+    pub(crate) const MEMBERS_MAX: usize = 127;
 
     const fn bit(id: NodeId) -> u128 {
         1 << (id.0 - 1)

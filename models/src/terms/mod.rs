@@ -1,18 +1,18 @@
 //! Words of all protocols: ids, error codes, settings, and names of inputs. Batches also carry the entries of coordinators.
 
-pub(crate) mod actions;
+mod actions;
 pub mod choices;
-pub(crate) mod codes;
+mod codes;
 pub mod disks;
 pub mod faults;
 pub mod ids;
-pub(crate) mod lanes;
+mod lanes;
 pub mod members;
 pub mod migration;
-pub(crate) mod records;
-pub(crate) mod settings;
+mod records;
+mod settings;
 pub mod supplied;
-pub(crate) mod threads;
+mod threads;
 pub mod tiered;
 
 pub use actions::{BatchTimer, CoordinatorTimer, Disk, End, Event, Local, Mark, Moment, Silence, Timer};

@@ -79,7 +79,7 @@ impl Header {
     ///
     /// # Panics
     /// For the records of a producer, which have ids of their own.
-    pub fn label(&self) -> RecordId {
+    pub(crate) fn label(&self) -> RecordId {
         RecordId::labelled(match self {
             Self::Data(_) => panic!("the records of a producer have no label"),
             Self::Marker(marker, _) => marker.outcome.marker(),

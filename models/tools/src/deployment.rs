@@ -151,7 +151,7 @@ impl Instance {
     }
 
     /// Returns the ports of the host at which a client reaches it: those that lead to a listener, or that it advertises.
-    pub fn host_ports(&self) -> Vec<u16> {
+    pub(crate) fn host_ports(&self) -> Vec<u16> {
         let listening = self.listening();
         if !self.is_container() {
             return listening;
@@ -194,7 +194,7 @@ impl<'a> Address<'a> {
     }
 
     /// Returns true if the host is the machine or the container of the client.
-    pub fn is_local(&self) -> bool {
+    pub(crate) fn is_local(&self) -> bool {
         ["localhost", "0.0.0.0", "[::1]", ""].contains(&self.host) || self.host.starts_with("127.")
     }
 

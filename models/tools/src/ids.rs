@@ -155,7 +155,7 @@ const TOPIC_ID_CHARS: usize = 22;
 
 impl TopicId {
     /// The id that no topic has. Kafka never prints it.
-    pub const ZERO: TopicId = TopicId(0);
+    pub(crate) const ZERO: TopicId = TopicId(0);
 
     /// Returns the id of the topic that was created as number `index`, from 0. The first id is `AAAAAAAAAAAAAAAAAAAAAQ`.
     ///

@@ -10,7 +10,6 @@ pub use cause::Cause;
 use sample::Tables;
 use search::Search;
 use sim_formats::build::Refusal;
-use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::tools::view::TopicView;
 
@@ -82,37 +81,4 @@ pub fn explain(
     }
     explained.is_cut = true;
     Ok(explained)
-}
-
-/// Returns the shortest event lists that lead from the table `before` to the table `after`, at most five of the same length.
-/// Returns an empty list if none has up to `events_max` events. The events of several brokers may happen at
-/// once, as [`explain`] shows.
-///
-/// # Errors
-/// If the cluster cannot be simulated.
-pub fn whence(
-    scenario: &Scenario,
-    before: &[TopicView],
-    after: &[TopicView],
-    events_max: usize,
-) -> Result<Vec<Vec<Event>>, Refusal> {
-    let tables = Tables::new(scenario, before, after);
-    let explained = explain(scenario, before, after, events_max)?;
-    let events = |sequence: &Vec<Cause>| sequence.iter().flat_map(|cause| tables.all().events(cause)).collect();
-    Ok(explained.sequences.iter().map(events).collect())
-}
-
-/// Returns the words for an event.
-pub fn words(event: &Event) -> String {
-    let cause = match event {
-        Event::Stop { broker, how, .. } => Cause::Stop(vec![*broker], *how),
-        Event::Start { broker, .. } => Cause::Start(vec![*broker]),
-        Event::Elect { topic, kind, .. } => match kind {
-            sim_formats::scenario::event::ElectionKind::Preferred => Cause::ElectPreferred(vec![topic.clone()]),
-            sim_formats::scenario::event::ElectionKind::Unclean => Cause::ElectUnclean(vec![topic.clone()]),
-        },
-        Event::Reassign { topic, .. } => Cause::Reassign(vec![topic.clone()]),
-        other => return format!("{other:?}"),
-    };
-    cause.words()
 }

@@ -33,26 +33,26 @@ impl<T> Default for Latest<T> {
 }
 
 impl<T> Latest<T> {
-    pub fn observe(&mut self, at: LogTime, value: T) {
+    pub(crate) fn observe(&mut self, at: LogTime, value: T) {
         if self.time() <= Some(at.time) {
             self.0 = Some((at, value));
         }
     }
 
-    pub fn forget_before(&mut self, at: LogTime) {
+    pub(crate) fn forget_before(&mut self, at: LogTime) {
         self.0.take_if(|(own, _)| own.time < at.time);
     }
 
-    pub fn get(&self) -> Option<(Time, &T)> {
+    pub(crate) fn get(&self) -> Option<(Time, &T)> {
         self.0.as_ref().map(|(at, value)| (at.time, value))
     }
 
-    pub fn time(&self) -> Option<Time> {
+    pub(crate) fn time(&self) -> Option<Time> {
         self.get().map(|(time, _)| time)
     }
 
     /// Returns the time, for the change of its zone.
-    pub fn at_mut(&mut self) -> Option<&mut LogTime> {
+    pub(crate) fn at_mut(&mut self) -> Option<&mut LogTime> {
         self.0.as_mut().map(|(at, _)| at)
     }
 }
@@ -102,7 +102,7 @@ pub(crate) enum ReplicaEvent {
 }
 
 impl ReplicaEvent {
-    pub fn topic(id: TopicId) -> Self {
+    pub(crate) fn topic(id: TopicId) -> Self {
         Self::Topic(id.0 as u64)
     }
 
@@ -139,13 +139,13 @@ pub(crate) struct Replica {
 
 impl Replica {
     /// Returns the logs that were verified, each with the text that follows the partition in the name of its folder.
-    pub fn folders(&self) -> impl Iterator<Item = (&str, &StoredLog)> {
+    pub(crate) fn folders(&self) -> impl Iterator<Item = (&str, &StoredLog)> {
         let renamed = self.renamed.iter().map(|(suffix, log)| (suffix.as_str(), log));
         self.stored.iter().map(|log| ("", log)).chain(renamed)
     }
 
     /// Adds an observation. `doubted` returns the leader epochs whose elections may have lost records.
-    pub fn observe(&mut self, at: LogTime, seen: ReplicaEvent, doubted: impl FnOnce() -> Vec<u32>) {
+    pub(crate) fn observe(&mut self, at: LogTime, seen: ReplicaEvent, doubted: impl FnOnce() -> Vec<u32>) {
         self.seen.push((at, seen));
         if !bounded::is_due(self.seen.len()) {
             return;
@@ -241,19 +241,19 @@ pub(crate) struct Process {
 }
 
 impl Process {
-    pub fn has_failed(&self) -> bool {
+    pub(crate) fn has_failed(&self) -> bool {
         matches!(self.phase.get(), Some((_, Phase::Failed(_))))
     }
 
     /// Takes note of a line of its own log. A failure stays until the process serves again.
-    pub fn enter(&mut self, at: LogTime, phase: Phase) {
+    pub(crate) fn enter(&mut self, at: LogTime, phase: Phase) {
         if !self.has_failed() || matches!(phase, Phase::Serving | Phase::Failed(_)) {
             self.phase.observe(at, phase);
         }
     }
 
     /// Returns all times of log lines, for the change of their zone.
-    pub fn times_mut(&mut self) -> impl Iterator<Item = &mut LogTime> {
+    pub(crate) fn times_mut(&mut self) -> impl Iterator<Item = &mut LogTime> {
         let latest = [
             self.phase.at_mut(),
             self.last_error.at_mut(),
@@ -282,7 +282,7 @@ pub(crate) struct LoggedState {
 
 impl LoggedState {
     /// Adds the fields of another line.
-    pub fn complete(&mut self, other: PartitionChange) {
+    pub(crate) fn complete(&mut self, other: PartitionChange) {
         let fields = &mut self.fields;
         fields.leader = fields.leader.or(other.leader);
         fields.recovery = fields.recovery.max(other.recovery);

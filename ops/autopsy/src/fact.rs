@@ -23,7 +23,7 @@ pub(crate) enum Fact<T> {
 }
 
 impl<T> Fact<T> {
-    pub fn basis(&self) -> Basis {
+    pub(crate) fn basis(&self) -> Basis {
         match self {
             Self::Seen(_) => Basis::Seen,
             Self::Bounded(_) => Basis::Bounded,
@@ -32,7 +32,7 @@ impl<T> Fact<T> {
     }
 
     /// Returns the value, if it may be stated.
-    pub fn known(self) -> Option<T> {
+    pub(crate) fn known(self) -> Option<T> {
         match self {
             Self::Seen(value) | Self::Bounded(value) => Some(value),
             Self::Unknown => None,

@@ -65,7 +65,7 @@ pub(crate) struct DecisionCheck {
 
 impl DecisionContext<'_> {
     /// Returns the state after an input and how its leader was chosen, or `None` if the controller refuses the input.
-    pub fn decide(&self, input: &Input) -> Option<(PartitionState, Choice)> {
+    pub(crate) fn decide(&self, input: &Input) -> Option<(PartitionState, Choice)> {
         let (state, reads) = (self.state, Reads::default());
         let rules = Rules::new(&self.rules.features, &reads);
         let unclean = if rules.unclean_setting().is_on() {
@@ -131,7 +131,7 @@ impl DecisionContext<'_> {
     }
 
     /// Returns the first of the inputs that leads to `next`, and the known defect that this decision has.
-    pub fn judge(&self, inputs: &[Input], next: &PartitionState) -> Option<DecisionCheck> {
+    pub(crate) fn judge(&self, inputs: &[Input], next: &PartitionState) -> Option<DecisionCheck> {
         let (input, choice) = self.find(inputs, next)?;
         let present = OF_DECISIONS.iter().filter(|defect| defect.is_unfixed(self.rules));
         // All known defects concern eligible leaders or reassignments.
@@ -153,7 +153,7 @@ impl DecisionContext<'_> {
     }
 
     /// Returns the defect of the catalogue with which a controller would make a change that these rules do not allow.
-    pub fn fitting_defect(&self, inputs: &[Input], next: &PartitionState) -> Option<&'static str> {
+    pub(crate) fn fitting_defect(&self, inputs: &[Input], next: &PartitionState) -> Option<&'static str> {
         OF_DECISIONS.iter().find_map(|defect| {
             let faulty = DecisionContext {
                 rules: &defect.unfixed_in(self.rules),

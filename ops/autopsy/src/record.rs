@@ -19,10 +19,10 @@ pub struct DirectoryId(pub u128);
 
 impl DirectoryId {
     /// The directory of a replica whose disk has failed.
-    pub const LOST: Self = Self(2);
+    pub(crate) const LOST: Self = Self(2);
 
     /// Whether the id stands for a directory. Kafka reserves the first 100 ids.
-    pub fn is_real(self) -> bool {
+    pub(crate) fn is_real(self) -> bool {
         self.0 >= 100
     }
 }

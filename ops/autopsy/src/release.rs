@@ -25,25 +25,25 @@ pub(crate) struct Release {
 
 impl Release {
     /// Returns the preset, if a file or the user names one.
-    pub fn known(&self) -> Option<&'static Preset> {
+    pub(crate) fn known(&self) -> Option<&'static Preset> {
         let of_level = |level: i64| &of_metadata_version(level).preset;
         let supported = self.of_controller.or(self.of_broker).map(of_level);
         self.given.or(supported).or(self.logged).or(self.level.map(of_level))
     }
 
     /// Returns the preset whose rules judge.
-    pub fn preset(&self) -> &'static Preset {
+    pub(crate) fn preset(&self) -> &'static Preset {
         let newest = &FeatureRelease::newest(ControlPlane::Kraft).preset;
         self.known().unwrap_or(newest)
     }
 
     /// Returns the rules of the cluster.
-    pub fn rules(&self) -> RulesInForce {
+    pub(crate) fn rules(&self) -> RulesInForce {
         self.given_rules.unwrap_or_else(|| self.rules_of(self.preset()))
     }
 
     /// Returns the rules of a release with the features that this cluster has turned on.
-    pub fn rules_of(&self, preset: &Preset) -> RulesInForce {
+    pub(crate) fn rules_of(&self, preset: &Preset) -> RulesInForce {
         let mut rules = RulesInForce::of_preset(preset);
         if let Some(has_elr) = self.has_elr {
             rules.features.elr = if has_elr { Switch::On } else { Switch::Off };
@@ -52,7 +52,7 @@ impl Release {
     }
 
     /// Gives a scenario the rules of the cluster.
-    pub fn apply_to(&self, scenario: &mut Scenario) {
+    pub(crate) fn apply_to(&self, scenario: &mut Scenario) {
         let (preset, elr) = (self.preset(), self.rules().features.elr);
         preset.name.clone_into(&mut scenario.preset);
         if elr != preset.features.elr {
@@ -62,7 +62,7 @@ impl Release {
     }
 
     /// Returns the other releases that the active controller may run during an upgrade, the newest first.
-    pub fn others(&self) -> impl Iterator<Item = &'static Preset> + '_ {
+    pub(crate) fn others(&self) -> impl Iterator<Item = &'static Preset> + '_ {
         let oldest = of_metadata_version(self.level.unwrap_or(0)).version;
         let newest_first = FeatureRelease::all(ControlPlane::Kraft).iter().rev();
         let possible = newest_first.filter(move |release| self.given.is_none() && release.version >= oldest);
@@ -70,7 +70,7 @@ impl Release {
     }
 
     /// Takes note of a version such as `3.9.1`.
-    pub fn observe_version(&mut self, version: &str) {
+    pub(crate) fn observe_version(&mut self, version: &str) {
         let mut numbers = version.split('.').map(str::parse::<u32>);
         let (Some(Ok(major)), Some(Ok(minor))) = (numbers.next(), numbers.next()) else {
             return;
@@ -88,14 +88,14 @@ impl Release {
     }
 
     /// Takes note that the cluster has ZooKeeper, which has no eligible leader replicas.
-    pub fn observe_zookeeper(&mut self) {
+    pub(crate) fn observe_zookeeper(&mut self) {
         let newest = || rules::preset(rules::NEWEST_WITH_ZOOKEEPER);
         self.logged = self.logged_with_zookeeper.or_else(newest);
         self.has_elr = Some(false);
     }
 
     /// Takes note of a `FeatureLevelRecord`.
-    pub fn observe_feature(&mut self, name: &str, level: i64) {
+    pub(crate) fn observe_feature(&mut self, name: &str, level: i64) {
         match name {
             "metadata.version" => {
                 self.level = Some(level);

@@ -60,7 +60,7 @@ pub(crate) struct StoredSegment {
 }
 
 impl StoredSegment {
-    pub fn new(base: u64) -> Self {
+    pub(crate) fn new(base: u64) -> Self {
         Self {
             expected: base,
             ..Self::default()
@@ -68,7 +68,7 @@ impl StoredSegment {
     }
 
     /// Returns the positions in a binary file at which intact batches follow a damaged one.
-    pub fn positions_after_damage(&self) -> BTreeSet<u64> {
+    pub(crate) fn positions_after_damage(&self) -> BTreeSet<u64> {
         let with_wrong_checksum = self.flaws.iter().filter(|flaw| flaw.damage == Damage::Checksum);
         let is_intact = |at: &u64| {
             let is_damaged = |flaw: &Flaw| flaw.intact.is_none() && flaw.bytes.start == *at;
@@ -79,7 +79,7 @@ impl StoredSegment {
     }
 
     /// Adds a batch with a valid checksum.
-    pub fn add_batch(&mut self, batch: Run) {
+    pub(crate) fn add_batch(&mut self, batch: Run) {
         let falls = self
             .pending
             .as_ref()
@@ -95,7 +95,7 @@ impl StoredSegment {
     }
 
     /// Adds a batch that fails its validation.
-    pub fn add_damaged(&mut self, damage: Damage) {
+    pub(crate) fn add_damaged(&mut self, damage: Damage) {
         // No successor confirms the header of the batch before this one, so a first jump of the offset is not taken for a compaction.
         let may_jump = self.first_gap.is_some() || self.follows_damage;
         let jumps = |last: &mut Run| last.offsets.start > self.expected && !may_jump;
@@ -216,17 +216,17 @@ pub(crate) struct KeptLog {
 
 impl StoredLog {
     /// Whether a segment lacks offsets between intact batches, as after a compaction.
-    pub fn has_gaps(&self) -> bool {
+    pub(crate) fn has_gaps(&self) -> bool {
         self.gaps().next().is_some()
     }
 
     /// Returns the first such offsets of each segment.
-    pub fn gaps(&self) -> impl Iterator<Item = Range<u64>> {
+    pub(crate) fn gaps(&self) -> impl Iterator<Item = Range<u64>> {
         self.segments.values().filter_map(|segment| segment.first_gap.clone())
     }
 
     /// Returns the records that are left when the broker has loaded the log. Kafka: `LogLoader.recoverLog`.
-    pub fn kept(&self, loading: Loading) -> KeptLog {
+    pub(crate) fn kept(&self, loading: Loading) -> KeptLog {
         let start = self.segments.keys().next().copied().unwrap_or(0);
         let mut kept = KeptLog {
             start,

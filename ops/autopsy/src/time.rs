@@ -79,7 +79,7 @@ pub(crate) struct Timestamp {
 
 impl Timestamp {
     /// Finds the first time stamp of a line, in a form that Log4j, Logback or a container runtime writes.
-    pub fn find(line: &str) -> Option<Self> {
+    pub(crate) fn find(line: &str) -> Option<Self> {
         let bytes = line.as_bytes();
         let begins_number = |at: &usize| bytes[*at].is_ascii_digit() && (*at == 0 || !bytes[at - 1].is_ascii_digit());
         let written = (0..bytes.len()).filter(begins_number).find_map(|at| {

@@ -14,7 +14,7 @@ pub type Cells = BTreeMap<String, Json>;
 
 /// All data of a page.
 #[derive(Serialize)]
-pub struct Report {
+pub(crate) struct Report {
     pub schema: &'static str,
     pub title: String,
     pub traces: Vec<Trace>,

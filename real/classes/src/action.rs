@@ -43,7 +43,7 @@ impl Api {
     ];
 
     /// Returns its name in Kafka's protocol.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Produce => "Produce",
             Self::Fetch => "Fetch",

@@ -284,13 +284,13 @@ impl Cluster {
     }
 
     /// Returns the calls of a link, in the order in which they were sent.
-    pub fn calls_of(&self, link: Link) -> impl DoubleEndedIterator<Item = (PendingId, &Call)> {
+    pub(crate) fn calls_of(&self, link: Link) -> impl DoubleEndedIterator<Item = (PendingId, &Call)> {
         let calls = self.calls.iter().filter(move |(_, call)| call.link == link);
         calls.map(|(id, call)| (*id, call))
     }
 
     /// Returns true if a thread of this broker has stalled.
-    pub fn has_stalled(&self, id: BrokerId) -> bool {
+    pub(crate) fn has_stalled(&self, id: BrokerId) -> bool {
         matches!(self.race, Some(Race::Stalled { broker, .. }) if broker == id)
     }
 
@@ -346,7 +346,7 @@ impl Broker {
     }
 
     /// Returns true if the controller lets it lead and join an ISR.
-    pub fn is_active(&self) -> bool {
+    pub(crate) fn is_active(&self) -> bool {
         matches!(self.registration, Some((_, BrokerState::Unfenced)))
     }
 
@@ -360,7 +360,7 @@ impl Broker {
     }
 
     /// Returns the event with an offset for its position. `None` if it finds nothing to act on.
-    pub fn locate(&self, event: DiskEvent) -> Option<DiskEvent> {
+    pub(crate) fn locate(&self, event: DiskEvent) -> Option<DiskEvent> {
         let DiskEvent::Replica(partition, fault) = event else {
             return Some(event);
         };

@@ -48,7 +48,7 @@ pub struct History {
 
 impl History {
     /// Returns the kinds of its exceptions, without those that releases are known to log without any harm.
-    pub fn unexpected_exceptions(&self) -> impl Iterator<Item = &String> {
+    pub(crate) fn unexpected_exceptions(&self) -> impl Iterator<Item = &String> {
         self.exceptions.keys().filter(|kind| !is_known(kind))
     }
 

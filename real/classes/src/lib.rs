@@ -29,7 +29,7 @@ pub mod action;
 mod changes;
 mod clients;
 pub mod cluster;
-pub mod disks;
+mod disks;
 mod error;
 pub mod event;
 mod exceptions;

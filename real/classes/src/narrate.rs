@@ -88,7 +88,7 @@ pub(crate) fn remark(step: ObservedStep<'_>) -> Option<String> {
 }
 
 /// Returns `broker 2 -> broker 1   Fetch offset 0`.
-pub fn message(config: &Config, call: &Call) -> String {
+fn message(config: &Config, call: &Call) -> String {
     let (from, to, api) = (
         node(config, call.link.from),
         node(config, call.link.to),
@@ -102,7 +102,7 @@ pub fn message(config: &Config, call: &Call) -> String {
 }
 
 /// Returns the main fields of the message that a call has in flight.
-pub fn details(config: &Config, call: &Call) -> String {
+fn details(config: &Config, call: &Call) -> String {
     let message = if call.stage == CallStage::Response {
         &call.response
     } else {

@@ -53,7 +53,7 @@ pub struct ObservedStep<'o> {
 
 /// A record that a leader has committed or acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Promise {
+pub(crate) struct Promise {
     pub partition: Partition,
     pub offset: Offset,
     pub record: RecordId,
@@ -138,7 +138,7 @@ impl ObservedRun {
     }
 
     /// Returns the current or next batch of a producer after this number of steps.
-    pub fn batch(&self, steps: usize, client: ClientId) -> &[RecordId] {
+    pub(crate) fn batch(&self, steps: usize, client: ClientId) -> &[RecordId] {
         self.observations[steps].batches[usize::from(client.0)]
             .as_deref()
             .unwrap_or_default()
@@ -152,7 +152,7 @@ impl ObservedRun {
     }
 
     /// Returns the commits and acknowledgements of this number of steps, in order. The deletion of a topic ends them.
-    pub fn promises(&self, steps: usize) -> impl Iterator<Item = Promise> {
+    pub(crate) fn promises(&self, steps: usize) -> impl Iterator<Item = Promise> {
         let promises = self.steps().take(steps).flat_map(ObservedStep::promises);
         promises.filter(move |promise| {
             !(promise.step..=steps).any(|later| self.cluster(later).is_deleted(promise.partition))
@@ -160,7 +160,7 @@ impl ObservedRun {
     }
 
     /// Returns true if a broker has a promised record at its offset after this number of steps, or has passed it with its log start.
-    pub fn keeps(&self, steps: usize, id: BrokerId, promise: &Promise) -> bool {
+    pub(crate) fn keeps(&self, steps: usize, id: BrokerId, promise: &Promise) -> bool {
         let cluster = self.cluster(steps);
         let mut records = cluster.records(id, promise.partition).iter();
         let replica = cluster.replica(id, promise.partition);
@@ -228,7 +228,7 @@ impl<'o> ObservedStep<'o> {
     }
 
     /// Returns the new records of each log that has any.
-    pub fn appended(self) -> impl Iterator<Item = (BrokerId, Partition, Vec<Stored>)> {
+    pub(crate) fn appended(self) -> impl Iterator<Item = (BrokerId, Partition, Vec<Stored>)> {
         let logs = self.after.brokers.iter().flat_map(move |(id, broker)| {
             broker.records.iter().map(move |(partition, records)| {
                 let before = self.before.records(*id, *partition);
@@ -258,7 +258,7 @@ impl<'o> ObservedStep<'o> {
         })
     }
 
-    pub fn promises(self) -> Vec<Promise> {
+    pub(crate) fn promises(self) -> Vec<Promise> {
         let promise = |partition: &Partition, offset, record, is_acknowledgement| Promise {
             partition: *partition,
             offset,

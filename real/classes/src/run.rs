@@ -114,47 +114,47 @@ impl<'r> Run<'r> {
         Ok(run.into_history())
     }
 
-    pub fn setup(&self) -> &'r Setup {
+    pub(crate) fn setup(&self) -> &'r Setup {
         self.setup
     }
 
-    pub fn cluster(&self) -> &Cluster {
+    pub(crate) fn cluster(&self) -> &Cluster {
         &self.cluster
     }
 
-    pub fn history(&self) -> &History {
+    pub(crate) fn history(&self) -> &History {
         &self.history
     }
 
-    pub fn into_history(self) -> History {
+    pub(crate) fn into_history(self) -> History {
         self.history
     }
 
     /// Returns the effects of the last step. Before the first one, they are those of the cluster's start.
-    pub fn last_step(&self) -> &Step {
+    pub(crate) fn last_step(&self) -> &Step {
         &self.last
     }
 
     /// Returns the world that the properties read. It has Kafka's logs and metadata, and the ledger.
-    pub fn world(&self) -> &World<'r> {
+    pub(crate) fn world(&self) -> &World<'r> {
         self.judge.world()
     }
 
-    pub fn ledger(&self) -> &Ledger {
+    pub(crate) fn ledger(&self) -> &Ledger {
         self.judge.ledger()
     }
 
-    pub fn reached(&self) -> Reached {
+    pub(crate) fn reached(&self) -> Reached {
         self.judge.reached
     }
 
     /// Returns the records that a producer has in flight, or is going to send next.
-    pub fn batch_of(&self, client: ClientId) -> Option<Records> {
+    pub(crate) fn batch_of(&self, client: ClientId) -> Option<Records> {
         self.client(client)?.batch().map(|(records, _)| records)
     }
 
     /// Returns true if the budget has a fault of this kind left.
-    pub fn affords(&self, cost: Cost) -> bool {
+    pub(crate) fn affords(&self, cost: Cost) -> bool {
         match cost {
             Cost::Free => true,
             Cost::Fault(Fault::Admin) if !self.budget.settings.is_empty() => true,
@@ -173,7 +173,7 @@ impl<'r> Run<'r> {
     }
 
     /// Returns true for a timer that has fired, if no step has changed any state since. It would probably change nothing again.
-    pub fn is_idle(&self, action: &Action) -> bool {
+    pub(crate) fn is_idle(&self, action: &Action) -> bool {
         self.fired.get(action) == Some(&self.changes)
     }
 
@@ -181,7 +181,7 @@ impl<'r> Run<'r> {
     ///
     /// # Errors
     /// If the JVM fails.
-    pub fn take(&mut self, action: &Action) -> Result<bool, Error> {
+    pub(crate) fn take(&mut self, action: &Action) -> Result<bool, Error> {
         self.take_showing(action, &mut |_, _| {})
     }
 
@@ -189,7 +189,11 @@ impl<'r> Run<'r> {
     ///
     /// # Errors
     /// If the JVM fails.
-    pub fn take_showing(&mut self, action: &Action, show: &mut dyn FnMut(&Action, &Self)) -> Result<bool, Error> {
+    pub(crate) fn take_showing(
+        &mut self,
+        action: &Action,
+        show: &mut dyn FnMut(&Action, &Self),
+    ) -> Result<bool, Error> {
         let Some(cost) = self.cost(action) else {
             return Ok(false);
         };

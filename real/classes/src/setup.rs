@@ -377,7 +377,7 @@ fn of_config(config: &Config) -> Vec<String> {
 }
 
 /// Returns true if the JVM can execute a command of an operator.
-pub fn is_supported(command: &Command) -> bool {
+pub(crate) fn is_supported(command: &Command) -> bool {
     matches!(
         command,
         Command::Elect(_, Election::Preferred | Election::Unclean)

@@ -83,7 +83,7 @@ impl Kinds {
     }
 
     /// Whether `kind` is among them.
-    pub fn contains(&self, kind: Kind) -> bool {
+    pub(crate) fn contains(&self, kind: Kind) -> bool {
         self.0.contains(&kind)
     }
 }

@@ -131,7 +131,7 @@ impl Hints {
     }
 
     /// Returns the broker that is unfenced first. Call this once per unfenced broker.
-    pub fn first_to_unfence(&mut self, among: &[NodeId]) -> Option<NodeId> {
+    pub(crate) fn first_to_unfence(&mut self, among: &[NodeId]) -> Option<NodeId> {
         take(&mut self.unfencings, among, &mut self.used)
     }
 
@@ -146,22 +146,22 @@ impl Hints {
     }
 
     /// Returns the same node as [`Self::next_controller`] without a change.
-    pub fn next_to_control(&self, among: &[NodeId]) -> Option<NodeId> {
+    pub(crate) fn next_to_control(&self, among: &[NodeId]) -> Option<NodeId> {
         self.controllers.iter().find(|node| among.contains(node)).copied()
     }
 
     /// Returns true if a candidate of the quorum leads in the recording only one epoch later, so that this election can have failed.
-    pub fn wins_next_election(&self, candidate: NodeId, epoch: i64) -> bool {
+    pub(crate) fn wins_next_election(&self, candidate: NodeId, epoch: i64) -> bool {
         self.quorum.range(epoch..).next() == Some((&(epoch + 1), &candidate))
     }
 
     /// Returns the same broker as [`Self::first_to_unfence`] without a change.
-    pub fn next_to_unfence(&self, among: &[NodeId]) -> Option<NodeId> {
+    pub(crate) fn next_to_unfence(&self, among: &[NodeId]) -> Option<NodeId> {
         self.unfencings.iter().find(|node| among.contains(node)).copied()
     }
 
     /// Returns the same broker as [`Self::first_to_expire`] without a change.
-    pub fn next_to_expire(&self, among: &[NodeId]) -> Option<NodeId> {
+    pub(crate) fn next_to_expire(&self, among: &[NodeId]) -> Option<NodeId> {
         self.fencings.iter().find(|node| among.contains(node)).copied()
     }
 
@@ -184,13 +184,13 @@ impl Hints {
     }
 
     /// Returns true if brokers have reported this state by this time.
-    pub fn is_shown_by(&self, time: Span, partition: &TopicPartition, state: &PartitionState) -> bool {
+    pub(crate) fn is_shown_by(&self, time: Span, partition: &TopicPartition, state: &PartitionState) -> bool {
         let shown = self.shown.get(partition);
         shown.is_some_and(|shown| shown.iter().any(|(at, seen)| *at <= time && seen == state))
     }
 
     /// Returns the progress of a follower in a leader epoch.
-    pub fn copying(&self, partition: &TopicPartition, epoch: LeaderEpoch, follower: NodeId) -> Option<Copying> {
+    pub(crate) fn copying(&self, partition: &TopicPartition, epoch: LeaderEpoch, follower: NodeId) -> Option<Copying> {
         let mut shown = self.shown.get(partition).into_iter().flatten();
         let joined = shown.find(|(_, state)| state.epoch == epoch && state.isr.contains(&follower));
         let end = || self.ends.get(partition).copied().map(Copying::UpTo);
@@ -198,7 +198,7 @@ impl Hints {
     }
 
     /// Counts a choice.
-    pub fn count(&mut self) {
+    pub(crate) fn count(&mut self) {
         self.used += 1;
     }
 
@@ -219,7 +219,7 @@ impl Hints {
 
     /// Returns those of these brokers that refused the connection of the tool of this line. Call this for brokers that are down but
     /// not yet fenced.
-    pub fn refused_connections(&mut self, line: usize, among: &[NodeId]) -> Vec<NodeId> {
+    pub(crate) fn refused_connections(&mut self, line: usize, among: &[NodeId]) -> Vec<NodeId> {
         let tried = self.refused_connections.get(&line).into_iter().flatten().copied();
         let tried: Vec<NodeId> = tried.filter(|node| among.contains(node)).collect();
         self.used += usize::from(!tried.is_empty());
@@ -234,7 +234,7 @@ impl Hints {
     }
 
     /// Returns the replicas that the tool of this line proposed for a topic.
-    pub fn proposal(&mut self, line: usize, topic: &str) -> Vec<Vec<NodeId>> {
+    pub(crate) fn proposal(&mut self, line: usize, topic: &str) -> Vec<Vec<NodeId>> {
         let rows = self.proposals.get(&line).into_iter().flatten();
         let rows = rows.filter(|(partition, _)| partition.topic == topic);
         let rows: Vec<Vec<NodeId>> = rows.map(|(_, replicas)| replicas.clone()).collect();
@@ -243,20 +243,20 @@ impl Hints {
     }
 
     /// Returns the number of partitions in the table of this line that have the leader, replicas and ISR that `shows` returns.
-    pub fn matching_rows(&self, line: usize, shows: impl Fn(&TopicPartition) -> Option<[String; 3]>) -> usize {
+    pub(crate) fn matching_rows(&self, line: usize, shows: impl Fn(&TopicPartition) -> Option<[String; 3]>) -> usize {
         let rows = self.tables.get(&line).into_iter().flatten();
         rows.filter(|(partition, seen)| shows(partition).as_ref() == Some(seen))
             .count()
     }
 
     /// Returns true if all topics in the table of this line have the settings that `shows` returns.
-    pub fn has_settings(&self, line: usize, shows: impl Fn(&str) -> String) -> bool {
+    pub(crate) fn has_settings(&self, line: usize, shows: impl Fn(&str) -> String) -> bool {
         let listed = self.settings.get(&line).into_iter().flatten();
         listed.into_iter().all(|(topic, settings)| shows(topic) == *settings)
     }
 
     /// Returns the place of the random id of a member in its group.
-    pub fn member_rank(&mut self, group: &str, client: &str) -> Option<u32> {
+    pub(crate) fn member_rank(&mut self, group: &str, client: &str) -> Option<u32> {
         let ranks = self.members.get_mut(&(group.to_owned(), client.to_owned()))?;
         self.used += 1;
         match ranks.len() {
@@ -266,7 +266,7 @@ impl Hints {
     }
 
     /// Returns the time at which the coordinator on a broker aborts a transaction that expires at `due`.
-    pub fn timeout_check(&self, broker: NodeId, due: Span, interval: Span) -> Option<Span> {
+    pub(crate) fn timeout_check(&self, broker: NodeId, due: Span, interval: Span) -> Option<Span> {
         self.checks.next(broker, due, interval)
     }
 
@@ -276,7 +276,7 @@ impl Hints {
     }
 
     /// Returns the replica of each partition of a topic that has only one, as far as recorded states show it.
-    pub fn single_copies(&self, topic: &str) -> BTreeMap<PartitionIndex, NodeId> {
+    pub(crate) fn single_copies(&self, topic: &str) -> BTreeMap<PartitionIndex, NodeId> {
         let of_topic = self.states.iter().filter(|(partition, _)| partition.topic == topic);
         let lies = of_topic.filter_map(|(partition, path)| match &path.states.first()?.isr[..] {
             [only] => Some((partition.partition, *only)),

@@ -24,8 +24,8 @@ mod simulated;
 mod state_rows;
 mod tally;
 
-pub use cells::{Kind, Kinds, Thing};
-pub use hints::{Copying, Hints, ToolOutcome};
+pub use cells::{Kind, Kinds};
+pub use hints::{Hints, ToolOutcome};
 pub use report::{Difference, FileReport, Loss, NotCompared, NotUnderstood, Report};
 pub use run::{cells, conform, not_modelled};
-pub use simulated::{Blueprint, RecordingGuide, SimulatedCluster, StateChange};
+pub use simulated::{Blueprint, RecordingGuide, SimulatedCluster};

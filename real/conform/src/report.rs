@@ -133,12 +133,12 @@ const EXPECTED_WIDTH: usize = 5;
 
 impl Report {
     /// Cells of all files.
-    pub fn cells(&self) -> usize {
+    fn cells(&self) -> usize {
         self.files.iter().map(|f| f.cells).sum()
     }
 
     /// Equal cells of all files.
-    pub fn equal(&self) -> usize {
+    fn equal(&self) -> usize {
         self.files.iter().map(|f| f.equal).sum()
     }
 

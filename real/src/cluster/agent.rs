@@ -17,7 +17,7 @@ pub(super) struct Agent {
 
 impl Agent {
     /// Starts the agent. It deletes `root` if this process ends without dropping it.
-    pub fn start(runtime: &Runtime, root: &Path) -> Result<Self, Error> {
+    pub(crate) fn start(runtime: &Runtime, root: &Path) -> Result<Self, Error> {
         let mut command = runtime.java(root, "WARN")?;
         command.arg("Agent").arg(root);
         command.stdout(Stdio::piped()).stderr(Stdio::null());
@@ -33,7 +33,7 @@ impl Agent {
     }
 
     /// Returns the response to a request. After `None`, the limit has passed, and the agent is of no further use.
-    pub fn call(&mut self, request: &Value, patience: WaitLimit) -> Result<Option<Value>, Error> {
+    pub(crate) fn call(&mut self, request: &Value, patience: WaitLimit) -> Result<Option<Value>, Error> {
         let ended = || Error::new("the JVM of Kafka's tools has ended").help("this release may need a newer JDK");
         let input = self.jvm.0.stdin.as_mut().expect("it is a pipe");
         input

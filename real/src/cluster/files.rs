@@ -12,7 +12,7 @@ const EPOCHS: &str = "leader-epoch-checkpoint";
 
 impl Cluster {
     /// Returns the offset, the value and the leader epoch of each record of a replica. An absent replica has none.
-    pub fn log(&self, broker: NodeId, partition: &TopicPartition) -> Vec<(i64, String, i64)> {
+    pub(crate) fn log(&self, broker: NodeId, partition: &TopicPartition) -> Vec<(i64, String, i64)> {
         let segments = self.folder(broker, partition).map(|folder| disk::segments(&folder));
         let batches = segments.iter().flatten().flat_map(|segment| disk::read(segment));
         let entries = batches.flatten().map(|record| {

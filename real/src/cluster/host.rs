@@ -30,11 +30,11 @@ impl std::fmt::Debug for Host {
 }
 
 impl Host {
-    pub fn real() -> Self {
+    pub(crate) fn real() -> Self {
         Self::Real(Instant::now())
     }
 
-    pub fn simulation(&self) -> Option<&Simulation> {
+    pub(crate) fn simulation(&self) -> Option<&Simulation> {
         match self {
             Self::Real(_) => None,
             Self::Simulated(simulation) => Some(simulation),
@@ -42,7 +42,7 @@ impl Host {
     }
 
     /// Returns the time since the start of the cluster.
-    pub fn now(&self) -> Duration {
+    pub(crate) fn now(&self) -> Duration {
         match self {
             Self::Real(began) => began.elapsed(),
             Self::Simulated(simulation) => simulation.now(),
@@ -50,7 +50,7 @@ impl Host {
     }
 
     /// Returns whether a condition holds within a limit.
-    pub fn holds(&self, patience: WaitLimit, condition: &mut dyn FnMut() -> bool) -> Result<bool, Error> {
+    pub(crate) fn holds(&self, patience: WaitLimit, condition: &mut dyn FnMut() -> bool) -> Result<bool, Error> {
         let Self::Simulated(simulation) = self else {
             return patience.holds(condition);
         };
@@ -78,7 +78,7 @@ pub(crate) struct Endpoint {
 }
 
 impl Endpoint {
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         match &self.host {
             Host::Real(_) => TcpStream::connect(self.address).is_ok(),
             Host::Simulated(_) => self.exchange(&[], Duration::ZERO).is_some(),
@@ -86,7 +86,7 @@ impl Endpoint {
     }
 
     /// Returns the response to a request, unless the connection breaks or the limit passes.
-    pub fn exchange(&self, frame: &[u8], limit: Duration) -> Option<Vec<u8>> {
+    pub(crate) fn exchange(&self, frame: &[u8], limit: Duration) -> Option<Vec<u8>> {
         if let Host::Simulated(simulation) = &self.host {
             return simulation.call(self.order(frame, limit)).ok()?.as_str().map(bytes_of);
         }
@@ -97,7 +97,7 @@ impl Endpoint {
     }
 
     /// Like [`Self::exchange`], but returns at once.
-    pub fn send(self, frame: Vec<u8>, limit: Duration, then: Box<dyn FnOnce(Option<Vec<u8>>) + Send>) {
+    pub(crate) fn send(self, frame: Vec<u8>, limit: Duration, then: Box<dyn FnOnce(Option<Vec<u8>>) + Send>) {
         match &self.host {
             Host::Real(_) => drop(std::thread::spawn(move || then(self.exchange(&frame, limit)))),
             Host::Simulated(simulation) => {

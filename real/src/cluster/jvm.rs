@@ -156,7 +156,7 @@ pub(super) enum Server {
 }
 
 impl Server {
-    pub fn runs(&mut self) -> bool {
+    pub(crate) fn runs(&mut self) -> bool {
         match self {
             Self::Real(jvm) => matches!(jvm.0.try_wait(), Ok(None)),
             Self::Simulated { status, .. } => status.get().is_none(),
@@ -164,7 +164,7 @@ impl Server {
     }
 
     /// Sends a signal such as `TERM`, unless the process has ended.
-    pub fn signal(&mut self, name: &str) -> Result<(), Error> {
+    pub(crate) fn signal(&mut self, name: &str) -> Result<(), Error> {
         let sent = match (self.runs(), self) {
             (false, _) => Ok(()),
             (
@@ -191,7 +191,7 @@ impl Server {
 pub(super) struct Jvm(pub Child);
 
 impl Jvm {
-    pub fn spawn(mut command: Command) -> Result<Self, Error> {
+    pub(crate) fn spawn(mut command: Command) -> Result<Self, Error> {
         let child = command.spawn();
         child
             .map(Self)

@@ -80,7 +80,7 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub fn new(head: Head, directories: u8, host: &Host) -> Result<Self, Error> {
+    pub(crate) fn new(head: Head, directories: u8, host: &Host) -> Result<Self, Error> {
         if let Some(key) = reserved_setting(&head) {
             return Err(Error::new(format!("the cluster sets {key} itself")));
         }
@@ -123,16 +123,16 @@ impl Layout {
         })
     }
 
-    pub fn root(&self) -> &Path {
+    pub(crate) fn root(&self) -> &Path {
         &self.root
     }
 
-    pub fn store(&self) -> Result<Store, Error> {
+    pub(crate) fn store(&self) -> Result<Store, Error> {
         Store::of(&self.head, self.root())
     }
 
     /// Returns the address that clients and other nodes use.
-    pub fn relayed(&self, listener: Listener) -> SocketAddr {
+    pub(crate) fn relayed(&self, listener: Listener) -> SocketAddr {
         match self.ports[&listener] {
             (port, Some(_)) => (Ipv4Addr::LOCALHOST, port).into(),
             (_, None) => self.direct(listener),
@@ -140,12 +140,12 @@ impl Layout {
     }
 
     /// Returns the address of the server itself.
-    pub fn direct(&self, listener: Listener) -> SocketAddr {
+    pub(crate) fn direct(&self, listener: Listener) -> SocketAddr {
         (Ipv4Addr::LOCALHOST, self.ports[&listener].0 + 1).into()
     }
 
     /// Returns the address that a transcript has for a listener.
-    pub fn shown(&self, listener: Listener) -> String {
+    pub(crate) fn shown(&self, listener: Listener) -> String {
         match listener {
             Listener::Broker(id) => self.head.address_of(id).trim_start_matches('/').to_owned(),
             Listener::Controller(id) => format!("localhost:{}", 30_092 + id.0),
@@ -154,7 +154,7 @@ impl Layout {
     }
 
     /// Replaces the addresses and the folder of this cluster by those of a transcript.
-    pub fn plain(&self, text: &str) -> String {
+    pub(crate) fn plain(&self, text: &str) -> String {
         let without_root = text.replace(&format!("{}/", self.root().display()), "");
         let replaced = self.ports.keys().fold(without_root, |text, listener| {
             text.replace(&self.relayed(*listener).to_string(), &self.shown(*listener))
@@ -163,12 +163,12 @@ impl Layout {
     }
 
     /// Returns the log directories of a node: `n1/data`, `n1/data2`. The first has the metadata log.
-    pub fn data(&self, node: NodeId) -> Vec<PathBuf> {
+    pub(crate) fn data(&self, node: NodeId) -> Vec<PathBuf> {
         self.disks.directories(node)
     }
 
     /// Writes the configuration of a node, and returns its path in the folder of the cluster.
-    pub fn configure(&self, node: NodeId) -> Result<String, Error> {
+    pub(crate) fn configure(&self, node: NodeId) -> Result<String, Error> {
         let copies = self.head.brokers.len().min(3);
         let folders: Vec<String> = self.data(node).iter().map(|path| path.display().to_string()).collect();
         let mut settings = vec![
@@ -188,7 +188,7 @@ impl Layout {
     }
 
     /// Writes the configuration of a ZooKeeper server, and returns its path in the folder of the cluster.
-    pub fn configure_zookeeper(&self, id: u32) -> Result<String, Error> {
+    pub(crate) fn configure_zookeeper(&self, id: u32) -> Result<String, Error> {
         let port = |id, number| self.direct(Listener::ZooKeeper(id, number)).port();
         let peers = (1..=self.head.zookeepers).filter(|_| self.head.zookeepers > 1);
         let peers = peers.map(|id| format!("server.{id}=127.0.0.1:{}:{}\n", port(id, 1), port(id, 2)));
@@ -206,19 +206,19 @@ impl Layout {
     }
 
     /// Returns the addresses of all ZooKeeper servers.
-    pub fn zookeepers(&self) -> String {
+    pub(crate) fn zookeepers(&self) -> String {
         let servers = (1..=self.head.zookeepers).map(|id| self.direct(Listener::ZooKeeper(id, 0)));
         list(servers)
     }
 
     /// Writes a file in the folder of the cluster, and returns its name.
-    pub fn write(&self, name: String, text: &str) -> Result<String, Error> {
+    pub(crate) fn write(&self, name: String, text: &str) -> Result<String, Error> {
         write_sources(self.root(), &[(&name, text)])?;
         Ok(name)
     }
 
     /// Returns the further arguments of `kafka-storage format` for a node.
-    pub fn format_flags(&self, node: NodeId) -> Vec<String> {
+    pub(crate) fn format_flags(&self, node: NodeId) -> Vec<String> {
         let mut flags = self.features.clone();
         flags.retain(|flag| flag != INITIAL_CONTROLLERS);
         if self.has_dynamic_quorum() && self.head.controllers.contains(&node) {
@@ -248,7 +248,7 @@ impl Layout {
     }
 
     /// Whether a node has `process.roles`, and so needs a formatted disk.
-    pub fn has_kraft_role(&self, node: NodeId) -> bool {
+    pub(crate) fn has_kraft_role(&self, node: NodeId) -> bool {
         self.mode(node) == NodeMode::Kraft || self.head.controllers.contains(&node)
     }
 

@@ -69,13 +69,13 @@ use self::layout::Layout;
 pub use self::layout::Listener;
 pub(crate) use self::layout::reserved_setting;
 pub use self::links::ConnectionChange;
-pub use self::metadata::{Metadata, Placement};
+pub(crate) use self::metadata::{Metadata, Placement};
 use self::poller::MetadataPoller;
 pub(crate) use self::processes::unsupported as unsupported_change;
 use self::relay::Relay;
 pub(crate) use self::text::list;
 pub(crate) use self::tools::unsupported as unsupported_tool;
-pub use self::transcript::Transcript;
+use self::transcript::Transcript;
 use crate::{Error, Kafka, WaitLimit};
 
 /// The time without a change of a partition after which a cluster counts as settled.
@@ -169,7 +169,7 @@ impl Runtime {
     }
 
     /// Returns the head of a recording on this release, with one controller or one ZooKeeper server.
-    pub fn head(&self, name: &str, mode: Mode, brokers: &[NodeId]) -> Head {
+    pub(crate) fn head(&self, name: &str, mode: Mode, brokers: &[NodeId]) -> Head {
         let mut numbers = self.kafka.version().split(['.', '-']);
         let [major, minor, patch] = [(); 3].map(|()| numbers.next().and_then(|text| text.parse().ok()).unwrap_or(0));
         let unused = (10..).map(NodeId).find(|id| !brokers.contains(id));
@@ -195,7 +195,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the release lacks the mode, or this machine has no ports or no temporary folder for it.
-    pub fn new(runtime: &Runtime, head: Head, directories: u8, patience: WaitLimit) -> Result<Self, Error> {
+    pub(crate) fn new(runtime: &Runtime, head: Head, directories: u8, patience: WaitLimit) -> Result<Self, Error> {
         check_mode(head.mode, head.version.line())?;
         let host = runtime.host.clone().unwrap_or_else(Host::real);
         let layout = Layout::new(head, directories, &host)?;
@@ -247,7 +247,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the command cannot be forced on a real cluster, or the user interrupts.
-    pub fn execute(&mut self, command: &Command) -> Result<ToolOutput, Error> {
+    pub(crate) fn execute(&mut self, command: &Command) -> Result<ToolOutput, Error> {
         Error::refuse_if(guard::of_command(command))?;
         match command {
             Command::Tool(call) => self.tool(&self.addressed(call)?),
@@ -269,7 +269,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the fault finds nothing to act on, or needs a stopped broker.
-    pub fn inject(&mut self, fault: &DiskFault) -> Result<(), Error> {
+    pub(crate) fn inject(&mut self, fault: &DiskFault) -> Result<(), Error> {
         let is_running = self.runs(Process::Node(fault.broker()));
         let began = self.transcript.now();
         self.layout.disks.apply(fault, is_running)?;
@@ -281,7 +281,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the user interrupts.
-    pub fn settle(&mut self) -> Result<(), Error> {
+    pub(crate) fn settle(&mut self) -> Result<(), Error> {
         self.await_quiet(QUIET)
     }
 
@@ -330,13 +330,13 @@ impl Cluster {
     }
 
     /// Returns the metadata of the first controller.
-    pub fn metadata(&mut self) -> &Metadata {
+    pub(crate) fn metadata(&mut self) -> &Metadata {
         self.metadata.refresh();
         &self.metadata
     }
 
     /// Returns the address of a server, without the relay.
-    pub fn address(&self, listener: Listener) -> SocketAddr {
+    fn address(&self, listener: Listener) -> SocketAddr {
         self.layout.direct(listener)
     }
 

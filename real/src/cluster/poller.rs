@@ -34,7 +34,7 @@ struct PollerState {
 pub(super) struct MetadataPoller(Arc<Mutex<PollerState>>);
 
 impl MetadataPoller {
-    pub fn start(host: &Host, transcript: Transcript) -> Self {
+    pub(crate) fn start(host: &Host, transcript: Transcript) -> Self {
         let seen = Arc::default();
         let weak = Arc::downgrade(&seen);
         if let Some(simulation) = host.simulation() {
@@ -52,7 +52,7 @@ impl MetadataPoller {
     }
 
     /// Starts to poll a broker at this address, or stops without an address.
-    pub fn set(&self, broker: NodeId, address: Option<Endpoint>) {
+    pub(crate) fn set(&self, broker: NodeId, address: Option<Endpoint>) {
         let mut seen = self.lock();
         seen.live.remove(&broker);
         match address {
@@ -62,17 +62,17 @@ impl MetadataPoller {
     }
 
     /// Returns the brokers that run and are not paused.
-    pub fn awake(&self) -> Vec<NodeId> {
+    pub(crate) fn awake(&self) -> Vec<NodeId> {
         self.lock().asked.keys().copied().collect()
     }
 
     /// Returns true if a broker lists itself as live.
-    pub fn serves(&self, broker: NodeId) -> bool {
+    pub(crate) fn serves(&self, broker: NodeId) -> bool {
         self.lock().live.get(&broker).is_some_and(|live| live.contains(&broker))
     }
 
     /// Returns true if each broker lists exactly the brokers that are awake.
-    pub fn agrees(&self) -> bool {
+    pub(crate) fn agrees(&self) -> bool {
         let seen = self.lock();
         let is_right = |broker| {
             seen.live
@@ -83,7 +83,7 @@ impl MetadataPoller {
     }
 
     /// Returns the moment of the last change of a partition.
-    pub fn changed(&self) -> Option<Duration> {
+    pub(crate) fn changed(&self) -> Option<Duration> {
         self.lock().changed
     }
 

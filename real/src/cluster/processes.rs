@@ -46,7 +46,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If a broker does not start.
-    pub fn boot(&mut self) -> Result<(), Error> {
+    pub(crate) fn boot(&mut self) -> Result<(), Error> {
         self.boot_after(None)
     }
 
@@ -78,7 +78,7 @@ impl Cluster {
     }
 
     /// Returns true if the process of a server exists. It may be paused.
-    pub fn runs(&mut self, process: Process) -> bool {
+    pub(crate) fn runs(&mut self, process: Process) -> bool {
         if self.servers.get_mut(&process).is_some_and(|jvm| !jvm.runs()) {
             self.end(process);
         }
@@ -91,7 +91,7 @@ impl Cluster {
     }
 
     /// Returns the brokers that run and are not paused.
-    pub fn awake(&self) -> Vec<NodeId> {
+    pub(crate) fn awake(&self) -> Vec<NodeId> {
         self.poller.awake()
     }
 

@@ -20,7 +20,7 @@ impl Store {
     ///
     /// # Errors
     /// If its brokers have no tiered storage.
-    pub fn of(head: &Head, root: &Path) -> Result<Self, Error> {
+    pub(crate) fn of(head: &Head, root: &Path) -> Result<Self, Error> {
         match head.setting(ENABLED) {
             Some(value) if value.eq_ignore_ascii_case("true") => Ok(Self(root.join("store"))),
             _ => Err(Error::new(format!(
@@ -30,7 +30,7 @@ impl Store {
     }
 
     /// Returns the settings of a broker. The metadata is in Kafka's own topic, with so many replicas.
-    pub fn settings(&self, replicas: usize) -> [(&'static str, String); 6] {
+    pub(crate) fn settings(&self, replicas: usize) -> [(&'static str, String); 6] {
         [
             ("remote.log.storage.manager.class.name", "FolderStore".to_owned()),
             ("rsm.config.folder", self.0.display().to_string().replace('\\', "/")),
@@ -45,7 +45,7 @@ impl Store {
     }
 
     /// Lets all requests fail or succeed from now on.
-    pub fn set_health(&self, health: StoreHealth) -> Result<(), Error> {
+    pub(crate) fn set_health(&self, health: StoreHealth) -> Result<(), Error> {
         let flag = self.0.join("down");
         let changed = match health {
             StoreHealth::Down => fs::create_dir_all(&self.0).and_then(|()| fs::write(&flag, "")),
@@ -56,7 +56,7 @@ impl Store {
     }
 
     /// Returns the first and the last offset of each segment of a partition, in ascending order.
-    pub fn segments(&self, partition: &TopicPartition) -> Vec<(i64, i64)> {
+    pub(crate) fn segments(&self, partition: &TopicPartition) -> Vec<(i64, i64)> {
         let offsets = |entry: fs::DirEntry| {
             let name = entry.file_name();
             let (first, last) = name.to_str()?.split_once('.')?.0.split_once('-')?;

@@ -226,27 +226,27 @@ pub(super) fn supported(config: &Config, property: &str) -> Result<(Symptom, boo
 }
 
 impl<'t> ModelState<'t, '_> {
-    pub fn config(self) -> &'t Config {
+    pub(crate) fn config(self) -> &'t Config {
         self.replayed.config()
     }
 
-    pub fn at(self, number: usize) -> Self {
+    pub(crate) fn at(self, number: usize) -> Self {
         Self { number, ..self }
     }
 
     /// Returns the metadata that a broker has.
-    pub fn image(self, id: BrokerId) -> &'t Cluster {
+    pub(crate) fn image(self, id: BrokerId) -> &'t Cluster {
         match self.replayed.value(Slot::Image(id), self.number) {
             Some(Value::Image(image)) => &image.0,
             _ => unreachable!("each broker has an image"),
         }
     }
 
-    pub fn name(self, partition: Partition) -> TopicPartition {
+    pub(crate) fn name(self, partition: Partition) -> TopicPartition {
         name(self.config(), partition)
     }
 
-    pub fn cluster(self) -> &'t Cluster {
+    pub(crate) fn cluster(self) -> &'t Cluster {
         let value = self.replayed.value(authority_slot(self.config()), self.number);
         value.and_then(authority_of).expect("each world has metadata")
     }
@@ -281,7 +281,7 @@ impl<'t> ModelState<'t, '_> {
         self.config().broker_ids().filter(serves).map(view).collect()
     }
 
-    pub fn stored_log(self, id: BrokerId, partition: Partition) -> Option<&'t Log> {
+    pub(crate) fn stored_log(self, id: BrokerId, partition: Partition) -> Option<&'t Log> {
         match self.replayed.value(Slot::Log(id, partition), self.number) {
             Some(Value::Log(log)) => Some(log),
             _ => None,

@@ -46,7 +46,7 @@ pub enum Part {
 }
 
 impl Part {
-    pub fn name(self) -> &'static str {
+    fn name(self) -> &'static str {
         match self {
             Self::Controller => "controller",
             Self::Groups => "groups",

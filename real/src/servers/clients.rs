@@ -58,7 +58,7 @@ pub(super) fn applications(client: &Client, scenario: &Scenario) -> Result<Vec<A
 
 impl Application {
     /// Returns the number of records that it writes by itself.
-    pub fn records(&self) -> u64 {
+    pub(crate) fn records(&self) -> u64 {
         u64::from(self.records) * self.ends.len().max(1) as u64
     }
 

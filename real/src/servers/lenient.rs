@@ -23,7 +23,7 @@ pub(super) struct LenientDriver<'l> {
 }
 
 impl<'l> LenientDriver<'l> {
-    pub fn new(live: &'l mut LiveCluster) -> Self {
+    pub(crate) fn new(live: &'l mut LiveCluster) -> Self {
         Self {
             live,
             has_left_model: false,
@@ -31,7 +31,7 @@ impl<'l> LenientDriver<'l> {
     }
 
     /// Returns false if a fault or a command has failed, or the cluster has had a fault without a line.
-    pub fn take_all(&mut self, steps: &[Step]) -> Result<bool, Error> {
+    pub(crate) fn take_all(&mut self, steps: &[Step]) -> Result<bool, Error> {
         for step in steps {
             if !self.take(step)? {
                 return Ok(false);

@@ -60,7 +60,7 @@ impl Outcome {
         outcome
     }
 
-    pub fn bug_name(&self) -> Option<&'static str> {
+    pub(crate) fn bug_name(&self) -> Option<&'static str> {
         self.bug.map(|bug| bug.name.as_str())
     }
 

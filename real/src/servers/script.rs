@@ -144,7 +144,7 @@ impl Servers {
 }
 
 impl<'s> Player<'s> {
-    pub fn start(servers: &'s Servers, setup: &'s Setup, seed: u64) -> Result<Self, Error> {
+    pub(crate) fn start(servers: &'s Servers, setup: &'s Setup, seed: u64) -> Result<Self, Error> {
         let mut cluster = servers.boot(setup, &servers.begin(seed))?;
         let faults = &setup.scenario.faults;
         let mut random = Stream::new(seed, Purpose::Workload);
@@ -175,11 +175,11 @@ impl<'s> Player<'s> {
         })
     }
 
-    pub fn now(&self) -> Duration {
+    fn now(&self) -> Duration {
         self.cluster.host.now() - self.began
     }
 
-    pub fn play(&mut self, event: &Event) -> Result<(), Error> {
+    pub(crate) fn play(&mut self, event: &Event) -> Result<(), Error> {
         self.script.push(event.clone());
         let due = match event {
             Event::Wait(span) => self.now() + duration(*span),
@@ -190,7 +190,7 @@ impl<'s> Player<'s> {
     }
 
     /// Ends all faults, waits for the cluster to recover, and reads its records.
-    pub fn finish(mut self) -> Result<Played, Error> {
+    pub(crate) fn finish(mut self) -> Result<Played, Error> {
         self.play_meanwhile(Duration::MAX)?;
         let has_ended = || self.late_requests.get().is_some();
         self.servers.simulation.advance(Duration::MAX, &has_ended)?;
@@ -324,7 +324,7 @@ impl<'s> Player<'s> {
         self.cluster.await_quiet(Duration::from_secs(8))
     }
 
-    pub fn outlast_timeouts(&mut self) -> Result<(), Error> {
+    pub(crate) fn outlast_timeouts(&mut self) -> Result<(), Error> {
         let given = |name| self.cluster.head().setting(name)?.parse().ok();
         let longest_ms = TIMEOUTS_MS
             .iter()

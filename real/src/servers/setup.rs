@@ -90,7 +90,7 @@ impl Setup {
     }
 
     /// Returns a setting with which faults may lose acknowledged records, whether or not a run shows that.
-    pub fn risk(&self) -> Option<Allowed> {
+    pub(crate) fn risk(&self) -> Option<Allowed> {
         let mut acks = self
             .applications
             .iter()

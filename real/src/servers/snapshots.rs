@@ -41,7 +41,7 @@ struct Snapshot {
 }
 
 impl Snapshots {
-    pub fn new(steps: &Steps, config: &Config) -> Self {
+    pub(crate) fn new(steps: &Steps, config: &Config) -> Self {
         let commands = steps.commands();
         let deletes_topic = commands.iter().any(|it| matches!(it, AdminCommand::DeleteTopic { .. }));
         let deletes_records = commands
@@ -64,7 +64,7 @@ impl Snapshots {
         }
     }
 
-    pub fn add(&mut self, responses: Vec<(String, ProduceResult)>, cluster: &mut Cluster) {
+    pub(crate) fn add(&mut self, responses: Vec<(String, ProduceResult)>, cluster: &mut Cluster) {
         let placement = if self.has_metadata_log {
             cluster.metadata().partitions.get(&self.partition).cloned()
         } else {
@@ -98,7 +98,7 @@ impl Snapshots {
     }
 
     /// Notes the records that a consumer has got in the last step. A consumer gets only committed ones.
-    pub fn note_read(&mut self, records: impl Iterator<Item = String>) {
+    pub(crate) fn note_read(&mut self, records: impl Iterator<Item = String>) {
         let state = self.last();
         let records = Vec::from_iter(records.map(|record| (state, record)));
         self.commits.extend(records.clone());
@@ -106,7 +106,7 @@ impl Snapshots {
     }
 
     /// Notes the high watermarks for which the last step has waited.
-    pub fn note_commits(&mut self, step: &Plan) {
+    pub(crate) fn note_commits(&mut self, step: &Plan) {
         let state = self.last();
         for act in step.steps.iter().flat_map(|it| &it.acts) {
             if let Act::Await(Subject::HighWatermark(id, _, offset), _) = act {

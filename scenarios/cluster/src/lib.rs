@@ -76,7 +76,7 @@ pub use files::{BatchLayout, FolderKind, LogManager, SegmentLayout};
 pub use intervention::{Intervention, InterventionKind};
 pub use journal::{
     About, After, AfterFault, AfterViolation, Effect, Ended, Entry, Journal, LostMajority, Outage, VIOLATED, Watched,
-    sentences, without_client,
+    without_client,
 };
 pub use operator::timed_out;
 pub use processes::ProcessState;

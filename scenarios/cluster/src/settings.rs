@@ -85,7 +85,7 @@ impl ClusterSettings {
     }
 
     /// Returns the feature `transaction.version`.
-    pub fn transaction_version(&self) -> txn::Version {
+    pub(crate) fn transaction_version(&self) -> txn::Version {
         self.coordination.version()
     }
 

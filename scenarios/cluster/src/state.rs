@@ -86,7 +86,7 @@ pub fn has_ended(world: &World<'_>, id: BrokerId) -> bool {
 }
 
 /// Returns true if a broker in this stage accepts connections and has metadata.
-pub fn has_metadata(stage: Stage) -> bool {
+fn has_metadata(stage: Stage) -> bool {
     matches!(
         stage,
         Stage::Loaded | Stage::Serving | Stage::Stopping | Stage::Leaving(_)
@@ -94,7 +94,7 @@ pub fn has_metadata(stage: Stage) -> bool {
 }
 
 /// Returns true if this broker cannot reach ZooKeeper, because of a cut link or a lost majority.
-pub fn has_lost_zookeeper(world: &World<'_>, id: BrokerId) -> bool {
+pub(crate) fn has_lost_zookeeper(world: &World<'_>, id: BrokerId) -> bool {
     tree(world).is_some_and(|tree| {
         let cut = links(world).is_cut(Node::Broker(id), Node::ZooKeeper);
         cut || !world.config().has_majority(tree.servers_down)
@@ -157,11 +157,11 @@ pub fn client_state<'w>(world: &'w World<'_>, client: ClientId) -> &'w Client {
 }
 
 /// Returns true if a broker handles requests and timers now.
-pub fn serves(world: &World<'_>, id: BrokerId) -> bool {
+pub(crate) fn serves(world: &World<'_>, id: BrokerId) -> bool {
     is_working(world, id) && life(world, id).disk != Disk::Stalled
 }
 
-pub fn leadership(world: &World<'_>, (id, partition): Place) -> Option<Leadership> {
+pub(crate) fn leadership(world: &World<'_>, (id, partition): Place) -> Option<Leadership> {
     Leadership::of(world, id, partition)
 }
 
@@ -216,7 +216,7 @@ pub fn log_end(world: &World<'_>, (id, partition): Place) -> Offset {
     replica_log(world, id, partition).expect("a leader has a log").end()
 }
 
-pub fn is_cut(world: &World<'_>, from: BrokerId, to: BrokerId) -> bool {
+pub(crate) fn is_cut(world: &World<'_>, from: BrokerId, to: BrokerId) -> bool {
     links(world).is_cut(Node::Broker(from), Node::Broker(to))
 }
 
@@ -224,13 +224,13 @@ pub fn is_cut(world: &World<'_>, from: BrokerId, to: BrokerId) -> bool {
 ///
 /// Differs from Kafka: to find its coordinator and its leaders, a client of a timed run asks the running brokers in
 /// turn. A real client draws one of the least loaded brokers.
-pub fn broker_in_turn(world: &World<'_>, count: usize) -> Option<BrokerId> {
+pub(crate) fn broker_in_turn(world: &World<'_>, count: usize) -> Option<BrokerId> {
     let brokers = || world.config().broker_ids().filter(|id| serves(world, *id));
     brokers().nth(count % brokers().count().max(1))
 }
 
 /// Returns true if a producer has something left to send.
-pub fn has_records_to_send(world: &World<'_>) -> bool {
+pub(crate) fn has_records_to_send(world: &World<'_>) -> bool {
     let works = |client| match &client_state(world, client).work {
         Work::Producer { left, sending } => *left > 0 || sending.is_some(),
         Work::Sender(sender) => sender.left > 0 || !sender.is_idle(),
@@ -240,7 +240,7 @@ pub fn has_records_to_send(world: &World<'_>) -> bool {
 }
 
 /// Returns the client with this name.
-pub fn client_named(world: &World<'_>, name: &str) -> Option<Node> {
+pub(crate) fn client_named(world: &World<'_>, name: &str) -> Option<Node> {
     let config = world.config();
     let mut clients = config.client_ids();
     let writer = clients.find(|id| config.clients[usize::from(id.0)].name == name);

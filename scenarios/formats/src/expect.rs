@@ -26,17 +26,6 @@ pub enum ExpectationResult {
     Open,
 }
 
-impl ExpectationResult {
-    /// Returns the exit code of the program.
-    pub fn exit_code(self) -> u8 {
-        match self {
-            ExpectationResult::AsExpected => 0,
-            ExpectationResult::Unexpected => 1,
-            ExpectationResult::Open => 3,
-        }
-    }
-}
-
 /// Compares a verdict with an expectation.
 pub fn meets(expect: &Expectation, verdict: Verdict<'_>) -> ExpectationResult {
     match (expect, verdict) {
@@ -51,9 +40,10 @@ pub fn meets(expect: &Expectation, verdict: Verdict<'_>) -> ExpectationResult {
 
 #[cfg(test)]
 mod tests {
+    use super::ExpectationResult::{AsExpected, Open, Unexpected};
     use super::*;
 
-    fn check(expect: &Expectation, codes: [u8; 5]) {
+    fn check(expect: &Expectation, results: [ExpectationResult; 5]) {
         let verdicts = [
             Verdict::Holds,
             Verdict::NoneFound,
@@ -61,17 +51,22 @@ mod tests {
             Verdict::Violated("leader-in-isr"),
             Verdict::Inconclusive,
         ];
-        assert_eq!(
-            verdicts.map(|verdict| meets(expect, verdict).exit_code()),
-            codes,
-            "{expect:?}"
-        );
+        assert_eq!(verdicts.map(|verdict| meets(expect, verdict)), results, "{expect:?}");
     }
 
     #[test]
     fn a_found_expected_violation_is_a_pass_and_an_expected_one_ruled_out_is_not() {
-        check(&Expectation::Holds, [0, 0, 1, 1, 3]);
-        check(&Expectation::Violates("log-agreement".to_owned()), [1, 3, 0, 1, 3]);
-        check(&Expectation::Any, [0, 0, 0, 0, 3]);
+        check(
+            &Expectation::Holds,
+            [AsExpected, AsExpected, Unexpected, Unexpected, Open],
+        );
+        check(
+            &Expectation::Violates("log-agreement".to_owned()),
+            [Unexpected, Open, AsExpected, Unexpected, Open],
+        );
+        check(
+            &Expectation::Any,
+            [AsExpected, AsExpected, AsExpected, AsExpected, Open],
+        );
     }
 }

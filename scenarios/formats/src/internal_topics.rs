@@ -10,7 +10,7 @@ use crate::scenario::schema::{Client, Scenario};
 pub const GROUP_OFFSETS: &str = "__consumer_offsets";
 
 /// `transaction.state.log.num.partitions`
-pub const STATE_PARTITIONS: u32 = 50;
+pub(crate) const STATE_PARTITIONS: u32 = 50;
 
 /// The name of the client that gets the acknowledgements for `__consumer_offsets`.
 pub const COORDINATOR: &str = "group coordinator";
@@ -22,7 +22,7 @@ pub const TRANSACTIONS: &str = "transactions";
 pub const RELAY: &str = "outside";
 
 /// Returns the client [`COORDINATOR`] or [`TRANSACTIONS`].
-pub fn writer(name: &str, partition: Partition) -> ClientConfig {
+pub(crate) fn writer(name: &str, partition: Partition) -> ClientConfig {
     let retries = if name == TRANSACTIONS { u8::MAX } else { 0 };
     plain_producer(name, partition, 0, retries)
 }

@@ -36,7 +36,7 @@ pub struct PendingWait {
 }
 
 impl PendingWait {
-    pub fn is_due(self) -> bool {
+    pub(crate) fn is_due(self) -> bool {
         self.is_due
     }
 

@@ -3,9 +3,9 @@
 //! A search has no clock, and saves no trace. Its [`Host`] does both, and with one job it starts no thread.
 
 mod by_kind;
-pub(crate) mod check;
+mod check;
 pub(crate) mod explore;
-pub(crate) mod host;
+mod host;
 pub(crate) mod question;
 mod search;
 

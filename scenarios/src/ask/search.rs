@@ -59,12 +59,12 @@ impl<'s> Search<'s> {
     }
 
     /// Returns a survey without outcomes.
-    pub fn survey(&self) -> Survey<'s> {
+    pub(crate) fn survey(&self) -> Survey<'s> {
         Survey::new(self.judge, self.question.first_seed).asking(self.question.sampling.also_asked)
     }
 
     /// Tells the host about an outcome that it does not know yet, because the search goes on after it.
-    pub fn announce(&self, outcome: &Outcome) {
+    pub(crate) fn announce(&self, outcome: &Outcome) {
         let mut announced = self.announced.lock().unwrap_or_else(PoisonError::into_inner);
         let is_news = outcome.counts() && !outcome.is_minor() && announced.iter().all(|other| !other.is_like(outcome));
         if is_news && self.question.sampling.strategy == Strategy::Default {
@@ -74,7 +74,7 @@ impl<'s> Search<'s> {
     }
 
     /// Returns how long the guided search goes on. A threshold asks for the cause of each loss, so one loss does not answer it.
-    pub fn race_goal(&self) -> RaceGoal {
+    pub(crate) fn race_goal(&self) -> RaceGoal {
         if self.question.expected.threshold.is_some() {
             RaceGoal::AllCauses
         } else {

@@ -31,7 +31,7 @@ pub struct FileText {
 
 impl FileText {
     /// Creates a file with the given text.
-    pub fn given(file: String, text: &str) -> FileText {
+    pub(crate) fn given(file: String, text: &str) -> FileText {
         FileText {
             file,
             text: Ok(text.to_owned()),
@@ -39,14 +39,14 @@ impl FileText {
     }
 
     /// Creates a file with a text that the build script embedded. `None` means that there is no such file.
-    pub fn embedded(file: String, text: Option<&str>) -> FileText {
+    pub(crate) fn embedded(file: String, text: Option<&str>) -> FileText {
         let text = text.map(str::to_owned);
         let text = text.ok_or_else(|| unreadable(&file, "there is no such file"));
         FileText { file, text }
     }
 
     /// Reads a file from disk.
-    pub fn on_disk(path: &Path) -> FileText {
+    pub(crate) fn on_disk(path: &Path) -> FileText {
         let file = path.display().to_string().replace(std::path::MAIN_SEPARATOR, "/");
         let bytes = fs::read(path).map_err(|why| unreadable(&file, reason(&why)));
         let text = bytes.and_then(|bytes| encoding::decode(&file, Kind::Scenario, &bytes));
@@ -66,7 +66,7 @@ impl FileText {
     }
 
     /// Adds the file name and the position of the affected value to a problem.
-    pub fn placed(&self, problem: Diagnostic) -> Diagnostic {
+    pub(crate) fn placed(&self, problem: Diagnostic) -> Diagnostic {
         placed(problem, &self.file, self.text.as_deref().unwrap_or_default())
     }
 }

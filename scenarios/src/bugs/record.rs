@@ -238,7 +238,7 @@ impl Record {
     }
 
     /// Returns the releases that have it in words, such as `4.1 to 4.4 with KRaft`.
-    pub fn releases_text(&self) -> String {
+    pub(crate) fn releases_text(&self) -> String {
         if self.affects.is_empty() {
             return self.client.clone().unwrap_or_else(|| "no release".to_owned());
         }

@@ -24,7 +24,7 @@ pub enum Assumption {
 }
 
 /// Returns the assumptions of a search. There are none without a fault or without a follower, because only an election makes them matter.
-pub fn assumptions_of(scenario: &Scenario, config: &Config) -> Vec<Assumption> {
+pub(crate) fn assumptions_of(scenario: &Scenario, config: &Config) -> Vec<Assumption> {
     let has_followers = config.partitions.iter().any(|placed| placed.hosts.len() > 1);
     if !has_followers || scenario.faults.listed().next().is_none() {
         return Vec::new();

@@ -19,7 +19,7 @@ use crate::diagnosis::small::small_scenario;
 const EVENTS: u64 = 30_000;
 
 /// Returns the bug that explains a violation, or the risk that Kafka accepts.
-pub fn attribute(case: &Case) -> Option<&'static Known> {
+pub(crate) fn attribute(case: &Case) -> Option<&'static Known> {
     suspects(case).first().copied()
 }
 

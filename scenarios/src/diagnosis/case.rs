@@ -70,13 +70,13 @@ impl Case {
     }
 
     /// Returns the reason of the violation, with the names of its partitions.
-    pub fn reason(&self) -> String {
+    pub(crate) fn reason(&self) -> String {
         let built = self.built();
         built.reason(&self.found.violation, &self.last_world(&built), &built.values)
     }
 
     /// Returns why Kafka may lose the record of the violation, if that is a loss.
-    pub fn premise(&self) -> Option<Premise> {
+    pub(crate) fn premise(&self) -> Option<Premise> {
         let built = self.built();
         let name = &self.found.violation.failure.about;
         match self.property() {
@@ -136,7 +136,7 @@ impl Case {
     }
 
     /// Returns the run up to its first violation of a property that another scenario checks.
-    pub fn with_properties_of(&self, other: &Scenario) -> Option<Case> {
+    pub(crate) fn with_properties_of(&self, other: &Scenario) -> Option<Case> {
         let scenario = Scenario {
             properties: other.properties.clone(),
             omit: other.omit.clone(),
@@ -208,7 +208,7 @@ impl Case {
     }
 
     /// Returns what ends its harm, unless that lasts.
-    pub fn relief(&self) -> Option<Relief> {
+    pub(crate) fn relief(&self) -> Option<Relief> {
         relief(&self.built().config, &self.found)
     }
 
@@ -326,7 +326,7 @@ pub fn checking(scenario: &Scenario, properties: &[&str]) -> Scenario {
 }
 
 /// Returns the first violation of a trace without the steps that it does not need.
-pub fn shortened(built: &ClusterSetup, trace: &[Decision<Kafka>], tries_max: u64) -> Found {
+pub(crate) fn shortened(built: &ClusterSetup, trace: &[Decision<Kafka>], tries_max: u64) -> Found {
     let watch = built.watch(&settled(&built.config));
     let found = checker::reduction::shortened(&built.config, &watch, trace, tries_max);
     found.expect("a search replays its own trace to the violation")

@@ -12,7 +12,7 @@ use super::known::{self, Known};
 use crate::builtin::{BugFolder, FOLDERS};
 
 /// A bug with its regression trace and its variants. Its story is not among them.
-pub struct Catalogued {
+pub(crate) struct Catalogued {
     pub known: &'static Known,
     trace_texts: Vec<&'static str>,
     /// Most answers need no trace, and parsing one takes time.
@@ -43,7 +43,7 @@ static CATALOGUED: LazyLock<Vec<Catalogued>> = LazyLock::new(|| {
 });
 
 /// Returns all bugs with their stored traces.
-pub fn catalogued() -> &'static [Catalogued] {
+pub(crate) fn catalogued() -> &'static [Catalogued] {
     &CATALOGUED
 }
 

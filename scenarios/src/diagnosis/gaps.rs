@@ -150,7 +150,7 @@ impl Gaps {
     }
 
     /// Whether liveness was not judged in some state in which a run can end.
-    pub fn has_unjudged_states(&self) -> bool {
+    pub(crate) fn has_unjudged_states(&self) -> bool {
         self.all
             .iter()
             .any(|gap| matches!(gap, Gap::NoController | Gap::OutdatedBrokers))
@@ -177,7 +177,7 @@ fn can_stop_twice(config: &Config) -> bool {
 }
 
 /// Returns the witnesses of the steps that a search has continued, as bits. A record that they have acknowledged can be lost later.
-pub fn reached_by_prelude(scenario: &Scenario) -> Option<u32> {
+pub(crate) fn reached_by_prelude(scenario: &Scenario) -> Option<u32> {
     scenario.prelude.as_ref()?;
     let (earlier, decisions) = scenario.with_whole_run(&[]).ok()?;
     let built = sim_formats::build::build(&earlier, Some(TimeModel::Free)).ok()?;
@@ -341,7 +341,7 @@ pub fn unmodelled_bugs(scenario: &Scenario) -> impl Iterator<Item = Gap> {
 }
 
 /// Whether faults of a scenario cause timeouts, which the model alone charges to the fault budget.
-pub fn lacks_timeouts(scenario: &Scenario) -> bool {
+pub(crate) fn lacks_timeouts(scenario: &Scenario) -> bool {
     CAUSES_OF_TIMEOUTS
         .iter()
         .any(|fault| scenario.faults.number(*fault) > 0)

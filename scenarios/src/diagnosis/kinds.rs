@@ -23,14 +23,14 @@ const RECORDS_MAX: u32 = 4;
 
 /// A partition that stands for all with the same settings, clients and number of replicas.
 #[derive(Clone)]
-pub struct Kind {
+pub(crate) struct Kind {
     pub scenario: Scenario,
     partition: Partition,
 }
 
 /// Returns the kinds of the partitions with a client. There are none if the cluster is small, or if its partitions depend on each
 /// other, as with commands, coordinators and an outage at the start.
-pub fn kinds(scenario: &Scenario, built: &ClusterSetup) -> Vec<Kind> {
+pub(crate) fn kinds(scenario: &Scenario, built: &ClusterSetup) -> Vec<Kind> {
     let config = &built.config;
     let is_large =
         config.partitions.len() > PARTITIONS_MAX || config.brokers.len() > BROKERS_MAX && config.partitions.len() > 1;
@@ -127,7 +127,7 @@ fn with_one_controller(scenario: &Scenario) -> Scenario {
 }
 
 /// Whether the racks that may be down together, or cut off together, have so many voters that the others are no majority.
-pub fn can_lose_majority_with_racks(scenario: &Scenario) -> bool {
+fn can_lose_majority_with_racks(scenario: &Scenario) -> bool {
     let racks: Vec<Option<&String>> = match &scenario.control {
         Control::Kraft { controllers: ids } | Control::KraftCombined { nodes: ids } => {
             ids.iter().map(|id| scenario.racks.get(id)).collect()
@@ -162,7 +162,7 @@ fn of_any_size(scenario: &Scenario, config: &Config) -> Vec<Kind> {
 }
 
 /// Returns `searched: t-0, which stands for the 1 kind of its 120 partitions`.
-pub fn description(kinds: &[Kind], config: &Config) -> String {
+pub(crate) fn description(kinds: &[Kind], config: &Config) -> String {
     let names = prose_list(kinds.iter().map(|kind| config.partition_name(kind.partition)), "and");
     let what = if kinds.len() == 1 {
         "the only kind".to_owned()
@@ -259,7 +259,7 @@ fn anonymous(small: &Scenario) -> impl PartialEq {
 
 impl Kind {
     /// Repeats a run of the small cluster in the large one.
-    pub fn lift(&self, case: &Case, large: &Scenario) -> Option<Case> {
+    pub(crate) fn lift(&self, case: &Case, large: &Scenario) -> Option<Case> {
         if case.scenario.control != large.control {
             return None;
         }

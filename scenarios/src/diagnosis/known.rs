@@ -161,7 +161,7 @@ impl Known {
     }
 
     /// Returns the parts of its fix that a scenario lacks, as `--set` takes them.
-    pub fn missing_fixes(&self, scenario: &Scenario) -> Vec<String> {
+    pub(crate) fn missing_fixes(&self, scenario: &Scenario) -> Vec<String> {
         let mut missing = self.fix();
         missing.retain(|switch, value| switch_of(scenario, switch) != Some(switch_value(value)));
         let word = |(switch, value)| format!("{switch}={value}");
@@ -174,7 +174,7 @@ impl Known {
     }
 
     /// Whether its fix is one that the newest release has only if an operator turns it on.
-    pub fn is_optional(&self) -> bool {
+    pub(crate) fn is_optional(&self) -> bool {
         let mut switch = self.shipped_fix.iter().take(1);
         let mut affected = self.affects.iter();
         let is_unchanged = |switch: &str, old: &str| switch_in(old, switch) == switch_in(NEWEST, switch);
@@ -227,7 +227,7 @@ impl Known {
     }
 
     /// Whether a scenario takes back a part of its fix, although its release has all of it.
-    pub fn is_turned_off(&self, scenario: &Scenario) -> bool {
+    pub(crate) fn is_turned_off(&self, scenario: &Scenario) -> bool {
         let is_unchanged = |switch: &String| switch_of(scenario, switch) == switch_in(&scenario.preset, switch);
         !self.is_shown_in(&scenario.preset)
             && !self.missing_fixes(scenario).is_empty()
@@ -256,7 +256,7 @@ impl Known {
 }
 
 /// Whether a scenario sets this switch to the value that fixes an open bug.
-pub fn has_fix(scenario: &Scenario, switch: &str) -> bool {
+pub(crate) fn has_fix(scenario: &Scenario, switch: &str) -> bool {
     is_fixed_by(scenario, switch, |known| known.is_listed && !known.is_historic())
 }
 

@@ -65,7 +65,7 @@ impl Remaining {
     }
 
     /// Whether a run in the cluster `built` has ended at one of the known bugs without a fix.
-    pub fn ends_at_known(&self, built: &ClusterSetup, found: &Found) -> bool {
+    pub(crate) fn ends_at_known(&self, built: &ClusterSetup, found: &Found) -> bool {
         let candidates = || {
             self.unfixed
                 .iter()
@@ -93,7 +93,7 @@ impl Remaining {
     }
 
     /// Returns the runs that a search has not followed to their end.
-    pub fn gaps(&self) -> impl Iterator<Item = Gap> {
+    pub(crate) fn gaps(&self) -> impl Iterator<Item = Gap> {
         self.unfixed.iter().map(|known| Gap::EndedRuns(&known.name))
     }
 }

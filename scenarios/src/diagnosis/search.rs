@@ -54,12 +54,12 @@ pub struct Searched {
 
 impl Searched {
     /// Whether it has seen all states of its scenario with the fixes of known defects.
-    pub fn is_decided(&self) -> bool {
+    pub(crate) fn is_decided(&self) -> bool {
         matches!(self.coverage, Some(Coverage::AllStates(_))) && !self.is_reduced()
     }
 
     /// Whether it has ended the runs that met a known bug.
-    pub fn is_reduced(&self) -> bool {
+    pub(crate) fn is_reduced(&self) -> bool {
         self.gaps.iter().any(|gap| matches!(gap, Gap::EndedRuns(_)))
     }
 

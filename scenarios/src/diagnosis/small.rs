@@ -64,14 +64,18 @@ pub(crate) fn fault_count(faults: &Faults) -> usize {
 }
 
 /// Returns how often an operator gives this command in a trace.
-pub fn times_given(command: &AdminCommand, decisions: &[Decision<Kafka>], built: &ClusterSetup) -> usize {
+pub(crate) fn times_given(command: &AdminCommand, decisions: &[Decision<Kafka>], built: &ClusterSetup) -> usize {
     let commands = commands(&built.config, command);
     let is_given = |action: &Action<Kafka>| matches!(action, Action::Command(_, given) if commands.contains(given));
     decisions.iter().filter(|decision| is_given(&decision.action)).count()
 }
 
 /// Returns the number of records that each producer of a single partition sends in a trace.
-pub fn records_sent(decisions: &[Decision<Kafka>], built: &ClusterSetup, scenario: &Scenario) -> BTreeMap<String, u32> {
+pub(crate) fn records_sent(
+    decisions: &[Decision<Kafka>],
+    built: &ClusterSetup,
+    scenario: &Scenario,
+) -> BTreeMap<String, u32> {
     let roster = built.config.clients.iter().enumerate();
     let sources: Vec<Option<&str>> = roster.map(|(at, _)| built.roster.source(ClientId(at as u16))).collect();
     let mut batches: BTreeMap<&str, u32> = BTreeMap::new();
@@ -94,7 +98,7 @@ pub fn records_sent(decisions: &[Decision<Kafka>], built: &ClusterSetup, scenari
 }
 
 /// Gives these producers at most so many records, and removes each producer without a record.
-pub fn limit_records(scenario: &mut Scenario, limits: &BTreeMap<String, u32>) {
+pub(crate) fn limit_records(scenario: &mut Scenario, limits: &BTreeMap<String, u32>) {
     for client in &mut scenario.clients {
         if let Client::Producer { id, records, .. } = client
             && let Some(limit) = limits.get(id)

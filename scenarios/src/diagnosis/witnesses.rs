@@ -10,7 +10,7 @@ use crate::diagnosis::case::property_names;
 use crate::diagnosis::gaps::reached_by_prelude;
 
 /// The witness of an acknowledgement under `acks=all`.
-pub const RECORD_ACKED: &str = "record-acked";
+pub(crate) const RECORD_ACKED: &str = "record-acked";
 
 /// Returns the witnesses that the scenario names, and the one that its properties need. Steps before the search may have reached that.
 pub fn required_witnesses(scenario: &Scenario, built: &ClusterSetup) -> Vec<String> {

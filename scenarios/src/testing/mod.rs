@@ -16,16 +16,17 @@
 //! [`replay_all!`]: crate::replay_all
 
 mod replay;
-mod seeds;
+pub(crate) mod seeds;
 mod subject;
 
 use std::ops::Range;
 use std::path::Path;
 
 pub use replay::{FailedTrace, Folder, check_trace, replay_folder};
-pub use seeds::{Failed, FailureReason, Finding, Passed, Shrinking, try_seeds};
+pub(crate) use seeds::try_seeds;
+use subject::ScenarioErrors;
+pub use subject::Subject;
 use subject::package;
-pub use subject::{ScenarioErrors, Subject};
 
 /// Runs these seeds of a scenario, and fails unless they meet its expectation.
 ///
@@ -104,7 +105,7 @@ macro_rules! replay_all {
 /// Compiles and runs the examples of the page for Rust programs.
 #[cfg(doctest)]
 #[doc = include_str!("../../../docs/library.md")]
-pub struct LibraryPage;
+struct LibraryPage;
 
 #[cfg(test)]
 mod tests;

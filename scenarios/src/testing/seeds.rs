@@ -67,8 +67,6 @@ pub struct Finding {
     pub shrinking: Shrinking,
     /// The answer, as `sim explore` words it.
     pub told: String,
-    /// Path of the saved trace, or the reason why it was not saved.
-    pub kept: Result<PathBuf, String>,
 }
 
 /// Result of shrinking.
@@ -258,7 +256,6 @@ fn failure(answer: Answer, seed: u64, trace: TraceFile, shrinking: Shrinking, ou
         told: told(answer, &kept),
         trace,
         shrinking,
-        kept,
     }))
 }
 

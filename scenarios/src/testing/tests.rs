@@ -7,7 +7,8 @@ use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 use sim_formats::trace::TraceFile;
 use sim_text::input::quote::quoted;
 
-use super::{FailureReason, Subject, check_seeds, replay_folder, try_seeds};
+use super::seeds::FailureReason;
+use super::{Subject, check_seeds, replay_folder, try_seeds};
 use crate::builtin::{self, tour};
 
 /// Returns an empty folder for this test only.
@@ -38,12 +39,8 @@ fn a_failing_seed_is_told_kept_and_repeated() {
     let FailureReason::Violated(finding) = &failed.why else {
         panic!("{failed}")
     };
-    let path = finding
-        .kept
-        .as_ref()
-        .expect("the folder can be written")
-        .display()
-        .to_string();
+    let saved = std::fs::read_dir(&out).unwrap().next().expect("the trace is saved");
+    let path = saved.unwrap().path().display().to_string();
     let told = failed.to_string();
     assert!(
         told.starts_with("verdict    LOST: ") && told.contains("KIP-101"),

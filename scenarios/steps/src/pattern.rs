@@ -561,7 +561,7 @@ impl TierStep {
 }
 
 impl Listing {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Isr => "ISR",
             Self::Elr => "ELR",
@@ -571,7 +571,7 @@ impl Listing {
 }
 
 impl Position {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::HighWatermark => "high watermark",
             Self::End => "log end offset",

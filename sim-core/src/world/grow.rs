@@ -38,7 +38,7 @@ impl<'m, M: Grow> World<'m, M> {
     }
 
     /// Like [`World::moved_to`], but in place: new slots are appended, so every slot keeps its index and no value is copied.
-    pub fn grow(&mut self, larger: Shared<'m, M::Config>) {
+    pub(crate) fn grow(&mut self, larger: Shared<'m, M::Config>) {
         let added = M::added(self, &larger);
         for slot in Self::enlarge(&mut self.values, &self.slots, added, &larger) {
             Arc::make_mut(&mut self.directory).insert(M::key(slot), self.slots.len());

@@ -9,7 +9,7 @@
 //! | [`verdict`] | the findings, and the doubts that keep a run from passing |
 
 pub mod evidence;
-pub mod history;
+pub(crate) mod history;
 mod judges;
 mod matching;
 pub mod verdict;

@@ -168,6 +168,6 @@ impl fmt::Display for Finding {
 }
 
 /// Returns a time as `12.3 s`.
-pub fn seconds(time_ms: u64) -> String {
+pub(crate) fn seconds(time_ms: u64) -> String {
     format!("{}.{} s", time_ms / 1_000, time_ms % 1_000 / 100)
 }

@@ -61,7 +61,7 @@ impl Fault {
     pub const ON_SERVERS: [Self; 2] = [Self::LoseDisk, Self::UncleanElection];
 
     /// All other faults, in the order in which they are played.
-    pub const USUAL: [Self; 15] = [
+    pub(crate) const USUAL: [Self; 15] = [
         Self::LoseAck,
         Self::RefuseWrite,
         Self::IsolateLeader,

@@ -39,7 +39,7 @@ impl Causality {
     }
 
     /// Returns the direct effects of a step, in order.
-    pub fn effects(&self, step: usize) -> Vec<(usize, &[Cause])> {
+    pub(crate) fn effects(&self, step: usize) -> Vec<(usize, &[Cause])> {
         self.neighbours(step, Direction::Outgoing)
     }
 

@@ -18,15 +18,6 @@ pub struct Judge {
 }
 
 impl Judge {
-    /// Checks these properties of states, of steps, and of quiescent worlds.
-    pub fn new(states: &[Registered<Kafka>], steps: &[StepProperty<Kafka>], ends: &[Liveness]) -> Self {
-        Self {
-            states: states.to_vec(),
-            steps: steps.to_vec(),
-            ends: ends.to_vec(),
-        }
-    }
-
     /// Checks only the property with this name. Returns `None` if it does not exist.
     pub fn named(name: &str) -> Option<Self> {
         let property = find(name)?;

@@ -114,7 +114,7 @@ impl Loss {
     }
 
     /// Returns the steps that this history mentions.
-    pub fn named_steps(&self) -> Vec<usize> {
+    pub(crate) fn named_steps(&self) -> Vec<usize> {
         let committed = self.committed.iter().map(|committed| committed.step);
         let acked = self.acked.iter().map(|(step, ..)| *step);
         let gone = self.gone.iter().map(|gone| gone.step);

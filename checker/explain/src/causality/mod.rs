@@ -30,6 +30,6 @@ pub use counterfactual::{AlternativeRules, Counterfactual, Outcome, TraceChange,
 pub use explain::{Explanation, Finding, ViolationCauses, explain};
 pub use graph::Causality;
 pub use judge::{Judge, first_failure};
-pub use loss::{Committed, FinalElection, Gone, LaggingFollower, LastElectableCopy, Loss, UnelectableCopy, loss_of};
+pub use loss::{Committed, FinalElection, Gone, LaggingFollower, LastElectableCopy, Loss, UnelectableCopy};
 pub use text::{Paragraph, paragraph};
 pub use why::{Branch, PathError, Why, why};

@@ -24,7 +24,7 @@ impl Causality {
     }
 
     /// Whether the later step depends on the earlier one.
-    pub fn happens_before(&self, earlier: usize, later: usize) -> bool {
+    pub(crate) fn happens_before(&self, earlier: usize, later: usize) -> bool {
         earlier < later && self.slice(&[later]).contains(&earlier)
     }
 }

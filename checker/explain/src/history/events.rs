@@ -84,16 +84,6 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// All kinds.
-    pub const ALL: [Kind; 6] = [
-        Kind::Lost,
-        Kind::Unseen,
-        Kind::Duplicate,
-        Kind::InconsistentOffset,
-        Kind::PollSkip,
-        Kind::NonmonotonicPoll,
-    ];
-
     /// Returns the printed name.
     pub fn name(self) -> &'static str {
         match self {

@@ -194,7 +194,7 @@ fn behind(own: &Log, leader: &Log) -> Option<String> {
 
 impl ReplicaLog {
     /// `|m1 e0|m2 m3 e1|`; an empty log is `|`. With flaws: `|m1 e0 (damaged body)|(gap: offset 1)|m3 e1|`.
-    pub fn batches_text(&self) -> String {
+    fn batches_text(&self) -> String {
         let batches = self.batches.iter().map(|batch| {
             let damage = self.flaws.damage_at(batch.base);
             let damage = damage.map_or_else(String::new, |damage| format!(" (damaged {})", damage.name()));

@@ -18,10 +18,10 @@ mod page;
 mod replayed;
 mod sentence;
 
-pub use changes::{Line, Subject, changes, decision, decisions, messages, metadata_change, stage};
+pub use changes::{Line, Subject, decision, metadata_change, stage};
 pub use logs::{LogsView, Mark, PartitionLogs, ReplicaLog};
 pub use notes::{Note, notes};
-pub use page::{Diff, Entry, Glyphs, Layout, Messages, entry, page, violated};
+pub use page::{Diff, Entry, Glyphs, Layout, Messages, entry, page};
 pub use replayed::{ReplayedTrace, SlotChange, Step, Stuck};
 pub use sentence::{sentence, short};
 

@@ -104,11 +104,6 @@ pub fn page(replayed: &ReplayedTrace<'_>, from: usize, to: usize, layout: Layout
     text
 }
 
-/// Returns the lines that follow the last step if a property failed. A check is no decision, so it has no step number.
-pub fn violated(property: &str, reason: &str) -> String {
-    format!("    check: {reason}\n      VIOLATED {property}\n")
-}
-
 impl Entry {
     /// Renders the lines of this step. The number column is as wide as the last step number of the replayed trace.
     pub fn render(&self, replayed: &ReplayedTrace<'_>, layout: Layout) -> String {

@@ -267,7 +267,7 @@ impl<'c> ReplayedTrace<'c> {
     }
 
     /// Returns the values of a slot before and after a step, if the step changed it.
-    pub fn change(&self, step: &Step, slot: Slot) -> Option<(&Value, &Value)> {
+    pub(crate) fn change(&self, step: &Step, slot: Slot) -> Option<(&Value, &Value)> {
         step.change(slot)?;
         self.value(slot, step.number - 1).zip(self.value(slot, step.number))
     }

@@ -199,7 +199,7 @@ impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
     }
 
     /// Returns the distance of a state from the start.
-    pub fn depth(&self, state: usize) -> usize {
+    fn depth(&self, state: usize) -> usize {
         std::iter::successors(self.reached_by[state], |edge| self.reached_by[edge.from]).count()
     }
 
@@ -209,7 +209,7 @@ impl<'s, 'c, M: Shareable> Graph<'s, 'c, M> {
     }
 
     /// Returns the steps from a state.
-    pub fn steps_of(&self, state: usize) -> impl ExactSizeIterator<Item = Told<M>> {
+    fn steps_of(&self, state: usize) -> impl ExactSizeIterator<Item = Told<M>> {
         self.arcs.edges_of(state).map(move |edge| Told {
             to: self.arcs.target(edge),
             decisions: self.decisions(state, &[edge]),

@@ -35,7 +35,7 @@ use sim_core::{Action, Failure, Instance, Model, Offer, Offers, Op, Registered, 
 
 use crate::engine::Marks;
 use arena::{Arena, Code};
-pub use graph::{Graph, Lasso, Told, TooLarge};
+pub use graph::{Graph, Lasso, TooLarge};
 use reduction::AtOnce;
 pub use successors::Successors;
 pub use system::{Ids, InternedSystem, Numbered};

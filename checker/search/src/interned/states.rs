@@ -23,7 +23,7 @@ impl<M: Shareable> Interned<'_, M> {
     }
 
     /// Returns the number of slots.
-    pub fn width(&self) -> usize {
+    pub(crate) fn width(&self) -> usize {
         self.initial.slots().len()
     }
 

@@ -128,7 +128,7 @@ impl<S: System> Report<S> {
     }
 
     /// Steps from the start to the farthest state.
-    pub fn depth(&self) -> usize {
+    fn depth(&self) -> usize {
         self.levels.len().saturating_sub(1)
     }
 

@@ -25,9 +25,9 @@ pub const OWNS_ONCE: &str = "group-owns-once";
 /// Committed offsets never decrease.
 pub const COMMITS_ADVANCE: &str = "commits-advance";
 /// All records below a committed offset were processed.
-pub const NOTHING_SKIPPED: &str = "nothing-skipped";
+const NOTHING_SKIPPED: &str = "nothing-skipped";
 /// A new coordinator has each offset whose commit was confirmed.
-pub const COMMITS_STAY: &str = "commits-stay";
+const COMMITS_STAY: &str = "commits-stay";
 /// A record is processed twice.
 const PROCESSED_TWICE: &str = "processed-twice";
 /// All records are processed and committed.

@@ -14,9 +14,9 @@ use super::members;
 use crate::Guard;
 
 /// The coordinator accepts commits for a partition from one member at most.
-pub const COMMITS_ONCE: &str = "group-commits-once";
+const COMMITS_ONCE: &str = "group-commits-once";
 /// When no heartbeat changes anything, each partition has an owner.
-pub const ENDS: &str = "rebalance-ends";
+const ENDS: &str = "rebalance-ends";
 const GIVEN_UP: &str = "partition-given-up";
 const SHARED: &str = "all-members-own-partitions";
 

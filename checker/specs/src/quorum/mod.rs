@@ -11,11 +11,11 @@
 
 mod answer;
 mod checks;
-pub mod liveness;
-pub(crate) mod model;
+mod liveness;
+mod model;
 pub mod raft;
 pub mod rule_tests;
-pub(crate) mod sampling;
+mod sampling;
 pub mod zab;
 
 pub use model::{QuorumModel, Searched, Step};

@@ -51,7 +51,7 @@ impl QuorumModel {
 
     /// Runs these seeds from the settled state and counts the runs in which `only` fails, or any property if `only` is
     /// `None`.
-    pub fn sample(&self, only: Option<&str>, draw: Draw, seeds: Range<u64>) -> Sampled {
+    pub(crate) fn sample(&self, only: Option<&str>, draw: Draw, seeds: Range<u64>) -> Sampled {
         match self {
             Self::Raft(config) => {
                 let start = models::consensus::raft::settle::settled(config);

@@ -289,7 +289,7 @@ fn answers(request: &Offer<Raft>, answer: &Offer<Raft>) -> bool {
 }
 
 /// Name and meaning of each witness. The index is its bit.
-pub const WITNESSES: &[(&str, &str)] = &[
+const WITNESSES: &[(&str, &str)] = &[
     ("leader-elected", "a member was elected"),
     ("elected-twice", "an epoch after the next one got a leader"),
     ("metadata-committed", "metadata was committed"),

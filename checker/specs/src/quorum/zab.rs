@@ -255,7 +255,7 @@ fn answers(request: &Offer<Zab>, answer: &Offer<Zab>) -> bool {
 }
 
 /// Name and meaning of each witness. The index is its bit.
-pub const WITNESSES: &[(&str, &str)] = &[
+const WITNESSES: &[(&str, &str)] = &[
     ("leader-established", "a leader was established"),
     ("established-twice", "an epoch after the next one got a leader"),
     ("transaction-committed", "a transaction was committed"),

@@ -15,7 +15,8 @@ use super::replicas::{MAX_REPLICAS, Replica, ReplicaSet, renamings};
 use super::{BoundsError, Symmetry};
 use crate::bounds::in_range;
 
-pub use state::{LeaderEpoch, MAX_LEADER_EPOCH, MAX_LOG_SIZE, MAX_RECORDS, State};
+pub use state::{LeaderEpoch, State};
+use state::{MAX_LEADER_EPOCH, MAX_LOG_SIZE, MAX_RECORDS};
 
 /// Truncation and fencing rules.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

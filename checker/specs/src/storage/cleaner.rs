@@ -16,7 +16,7 @@ pub const READS_NEWEST: &str = "reader-knows-newest";
 /// Retention deletes only committed records.
 pub const START_COMMITTED: &str = "retention-keeps-uncommitted";
 /// A reader notices that records were deleted before it has read them.
-pub const SKIPS_NOTHING: &str = "no-reader-falls-off-silently";
+const SKIPS_NOTHING: &str = "no-reader-falls-off-silently";
 /// A compaction has removed a tombstone.
 const TOMBSTONE_REMOVED: &str = "tombstone-removed";
 /// A compaction or a retention has removed a record.

@@ -11,7 +11,7 @@ use crate::storage::cleaner::{batch, one_batch_segments};
 /// Retention deletes no record before its time.
 pub const KEEPS_YOUNG: &str = "retention-keeps-young";
 /// Retention deletes each record in time.
-pub const DELETES_OLD: &str = "retention-deletes-old";
+const DELETES_OLD: &str = "retention-deletes-old";
 /// Retention has deleted a record.
 const DELETED: &str = "record-deleted";
 

@@ -4,11 +4,11 @@
 //! ([`Excuse::SilentDamage`](models::state::ledger::Excuse::SilentDamage)). The three that share `spread`, and two about liveness,
 //! take over. A violation of one of them is a limit of Kafka, and no defect.
 
-pub mod damage_stays_local;
-pub mod gap_stays_local;
-pub mod intact_records_readable;
-pub mod log_start_stays_local;
-pub mod offsets_rise;
+pub(crate) mod damage_stays_local;
+pub(crate) mod gap_stays_local;
+pub(crate) mod intact_records_readable;
+pub(crate) mod log_start_stays_local;
+pub(crate) mod offsets_rise;
 mod spread;
-pub mod start_keeps_batches;
-pub mod writes_resume;
+pub(crate) mod start_keeps_batches;
+pub(crate) mod writes_resume;

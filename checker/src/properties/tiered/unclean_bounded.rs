@@ -11,7 +11,7 @@ use crate::properties::About;
 use crate::properties::shared::{OneReplica, elections_were_clean};
 
 /// Claim, formula, assumptions and source.
-pub const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "unclean-bounded",
     claim: "An unclean election of a tiered partition loses no record below the elected replica's log end.",
     formula: "unclean > 0 ∧ b = C.leader ∧ b ∉ lossy ⇒ ∀ o ∉ Expired: start(b) ≤ o",

@@ -11,11 +11,11 @@ mod swarm;
 mod timed;
 mod uniform;
 
-pub use class_uniform::ClassUniform;
+pub(crate) use class_uniform::ClassUniform;
 pub use fault_plan::{Planned, plan_in_time};
 pub(crate) use guided::{EVENTS_MAX, StateArchive};
 pub use pct::Pct;
-pub use pos::Pos;
+pub(crate) use pos::Pos;
 pub use quorum_swarm::QuorumSwarm;
 pub use swarm::Swarm;
 pub(crate) use timed::TimedRun;

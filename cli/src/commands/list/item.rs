@@ -38,7 +38,7 @@ pub(super) enum Form {
 }
 
 impl Item {
-    pub fn new(name: impl Into<String>, about: impl Into<String>) -> Item {
+    pub(crate) fn new(name: impl Into<String>, about: impl Into<String>) -> Item {
         Item {
             name: name.into(),
             columns: serde_json::Map::new(),
@@ -47,12 +47,12 @@ impl Item {
         }
     }
 
-    pub fn with(mut self, column: &str, value: impl Into<String>) -> Item {
+    pub(crate) fn with(mut self, column: &str, value: impl Into<String>) -> Item {
         self.columns.insert(column.to_owned(), Value::String(value.into()));
         self
     }
 
-    pub fn row(&self, columns: &[&str]) -> Vec<String> {
+    pub(crate) fn row(&self, columns: &[&str]) -> Vec<String> {
         let cells = columns
             .iter()
             .map(|column| self.columns[*column].as_str().unwrap_or_default());
@@ -72,13 +72,13 @@ impl Item {
         .collect()
     }
 
-    pub fn details(&self, verbosity: Verbosity) -> Vec<Vec<String>> {
+    pub(crate) fn details(&self, verbosity: Verbosity) -> Vec<Vec<String>> {
         let mut rows = vec![vec!["name".to_owned(), current_name(&self.name).to_owned()]];
         rows.push(vec!["meaning".to_owned(), self.about.clone()]);
         self.with_columns(rows, verbosity)
     }
 
-    pub fn paragraph(&self, verbosity: Verbosity) -> Vec<Vec<String>> {
+    pub(crate) fn paragraph(&self, verbosity: Verbosity) -> Vec<Vec<String>> {
         self.with_columns(vec![vec![self.name.clone(), self.about.clone()]], verbosity)
     }
 

@@ -101,17 +101,17 @@ impl Faults {
     }
 
     /// Returns the remaining budget for this kind.
-    pub fn left(&self, kind: Kind) -> Budget {
+    pub(crate) fn left(&self, kind: Kind) -> Budget {
         self.left[kind as usize]
     }
 
     /// Returns the total number of entries.
-    pub fn all_entries(&self) -> u8 {
+    pub(crate) fn all_entries(&self) -> u8 {
         self.last
     }
 
     /// Returns true if the budget covers this fault or entry.
-    pub fn allows(&self, fault: Fault) -> bool {
+    pub(crate) fn allows(&self, fault: Fault) -> bool {
         match fault {
             Fault::Of(kind) => self.left(kind).allows(),
             Fault::Write(number) => number == self.next && number <= self.last,
@@ -119,7 +119,7 @@ impl Faults {
     }
 
     /// Deducts a fault or an entry.
-    pub fn spend(&mut self, fault: Fault) {
+    pub(crate) fn spend(&mut self, fault: Fault) {
         assert!(self.allows(fault), "spent what the budget does not have: {fault}");
         match fault {
             Fault::Of(kind) => self.left[kind as usize].spend(),

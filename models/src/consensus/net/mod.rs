@@ -12,7 +12,7 @@ use sim_core::{Action, Model, Offer, SmallVec};
 use crate::terms::members::{Epoch, Lane, NodeId, NodeSet, Waiting};
 
 pub use budget::{Fault, Faults, Kind};
-pub use offers::{of_links, of_process, of_queue, on_queue};
+pub(crate) use offers::{of_links, of_process, of_queue, on_queue};
 
 /// Names of the slots, in canonical order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -51,7 +51,7 @@ impl fmt::Display for Slot {
 
 impl Slot {
     /// Returns a unique number for each slot, built from its kind and its arguments.
-    pub const fn key(self) -> u64 {
+    pub(crate) const fn key(self) -> u64 {
         const fn at(kind: u64, who: u64) -> u64 {
             kind << 32 | who
         }
@@ -194,7 +194,7 @@ impl Links {
     }
 
     /// Cuts or restores a direction.
-    pub fn mark(&mut self, mark: Mark) {
+    pub(crate) fn mark(&mut self, mark: Mark) {
         match mark {
             Mark::Close(from, to) => {
                 if let Err(at) = self.cut.binary_search(&(from, to)) {
@@ -242,7 +242,7 @@ pub enum LinkHealing {
 }
 
 /// Returns all queues: two lanes in each direction between any two nodes.
-pub fn lanes(nodes: NodeSet) -> impl Iterator<Item = (NodeId, NodeId, Lane)> {
+pub(crate) fn lanes(nodes: NodeSet) -> impl Iterator<Item = (NodeId, NodeId, Lane)> {
     let pairs = nodes
         .iter()
         .flat_map(move |from| nodes.without(from).iter().map(move |to| (from, to)));
@@ -250,7 +250,7 @@ pub fn lanes(nodes: NodeSet) -> impl Iterator<Item = (NodeId, NodeId, Lane)> {
 }
 
 /// Returns the slot that offers an action.
-pub fn offered_by<M: Quorum>(action: &Action<M>) -> Slot {
+pub(crate) fn offered_by<M: Quorum>(action: &Action<M>) -> Slot {
     match action {
         Action::Deliver(queue) | Action::DeliverOverdue(queue) => *queue,
         Action::Fire(id, _) | Action::Command(id, _) => Slot::Member(*id),

@@ -75,7 +75,7 @@ impl Config {
     }
 
     /// Returns the initial voter set.
-    pub fn first_voters(&self) -> impl Iterator<Item = VoterKey> {
+    pub(crate) fn first_voters(&self) -> impl Iterator<Item = VoterKey> {
         (1..=self.voters).map(|id| VoterKey {
             id: NodeId(id),
             directory: Directory(0),

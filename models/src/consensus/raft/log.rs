@@ -52,7 +52,7 @@ impl Log {
     }
 
     /// Returns the epoch of the entry before `offset`.
-    pub fn epoch_before(&self, offset: Offset) -> Epoch {
+    fn epoch_before(&self, offset: Offset) -> Epoch {
         let before = (offset.0 as usize).min(self.entries().len()).checked_sub(1);
         before.map_or(Epoch(0), |at| self.entries()[at].epoch)
     }
@@ -63,7 +63,7 @@ impl Log {
     }
 
     /// Returns `end` with the epoch of the entry before it.
-    pub fn tip_at(&self, end: Offset) -> Tip {
+    pub(crate) fn tip_at(&self, end: Offset) -> Tip {
         Tip {
             epoch: self.epoch_before(end),
             end,
@@ -71,7 +71,7 @@ impl Log {
     }
 
     /// Returns the newest epoch up to `epoch` that has an entry, with its end offset.
-    pub fn end_of_epoch(&self, epoch: Epoch) -> Tip {
+    pub(crate) fn end_of_epoch(&self, epoch: Epoch) -> Tip {
         let end = self.entries().partition_point(|entry| entry.epoch <= epoch);
         self.tip_at(Offset(end as u32))
     }
@@ -83,7 +83,7 @@ impl Log {
     }
 
     /// Returns the latest voter set in the log, committed or not, with its offset.
-    pub fn voters(&self) -> Option<(Offset, &[VoterKey])> {
+    pub(crate) fn voters(&self) -> Option<(Offset, &[VoterKey])> {
         let found = self
             .entries()
             .iter()
@@ -97,7 +97,7 @@ impl Log {
     }
 
     /// Returns the end offset of the last `Decision`, committed or not.
-    pub fn decided(&self) -> Offset {
+    pub(crate) fn decided(&self) -> Offset {
         let entries = self.entries();
         let last = entries
             .iter()
@@ -106,7 +106,7 @@ impl Log {
     }
 
     /// Appends an entry without flushing it.
-    pub fn append(&mut self, entry: Entry) {
+    pub(crate) fn append(&mut self, entry: Entry) {
         self.entries.append(entry);
     }
 
@@ -118,7 +118,7 @@ impl Log {
     }
 
     /// Flushes all entries.
-    pub fn flush(&mut self) {
+    pub(crate) fn flush(&mut self) {
         self.entries.flush();
     }
 
@@ -128,7 +128,7 @@ impl Log {
     }
 
     /// Returns how many entries a power loss could remove.
-    pub fn at_risk(&self) -> usize {
+    pub(crate) fn at_risk(&self) -> usize {
         self.entries.at_risk()
     }
 
@@ -138,12 +138,12 @@ impl Log {
     }
 
     /// Resets the high watermark, which is only in memory, when the process ends.
-    pub fn close(&mut self) {
+    pub(crate) fn close(&mut self) {
         self.high_watermark = self.start;
     }
 
     /// Returns the end offset of a snapshot taken now.
-    pub fn snapshot_end(&self, rules: &Rules) -> Offset {
+    pub(crate) fn snapshot_end(&self, rules: &Rules) -> Offset {
         match rules.snapshot_committed {
             Switch::On => self.high_watermark,
             Switch::Off => self.end(),
@@ -151,14 +151,14 @@ impl Log {
     }
 
     /// Replaces the entries before `end` with a snapshot, after flushing them.
-    pub fn snapshot(&mut self, end: Offset) {
+    pub(crate) fn snapshot(&mut self, end: Offset) {
         self.entries.flush_first(end.0 as usize);
         self.start = end;
     }
 
     /// Returns true if a snapshot has replaced the entry at this fetch position, or the epoch before it. The logs can then no longer be
     /// compared. Kafka: `KafkaMetadataLog.validateOffsetAndEpoch`.
-    pub fn is_behind_snapshot(&self, from: Tip) -> bool {
+    pub(crate) fn is_behind_snapshot(&self, from: Tip) -> bool {
         let snapshot = self.tip_at(self.start);
         from.end < snapshot.end
             || from.epoch < snapshot.epoch

@@ -173,22 +173,22 @@ impl Member {
     }
 
     /// Returns true if a power loss could change the quorum-state file.
-    pub fn is_at_risk(&self) -> bool {
+    pub(crate) fn is_at_risk(&self) -> bool {
         self.file.is_at_risk()
     }
 
-    pub fn lose_power(&mut self, fate: Fate) {
+    pub(crate) fn lose_power(&mut self, fate: Fate) {
         self.file.lose_power(fate);
     }
 
     /// Replaces the disk with an empty one that has a new directory ID.
-    pub fn wipe(&mut self) {
+    pub(crate) fn wipe(&mut self) {
         self.file = File::default();
         self.directory = self.directory.next();
     }
 
     /// Handles a closed connection or a stopped process: drops the peer's waiting fetch, and gives up on the fetch in flight to it.
-    pub fn mark(&mut self, mark: Mark) {
+    pub(crate) fn mark(&mut self, mark: Mark) {
         let leader = self.state().leader;
         match (&mut self.role, mark) {
             (Role::Leader(leading), Mark::Gone(id) | Mark::Dead(id)) => {

@@ -64,7 +64,7 @@ impl Mirror {
     }
 
     /// Returns the image of a node.
-    pub fn node(self, id: NodeId) -> NodeId {
+    fn node(self, id: NodeId) -> NodeId {
         match id {
             id if id == self.first => self.second,
             id if id == self.second => self.first,

@@ -16,12 +16,12 @@
 //!
 //! The model has no clock. The role of a member determines which timers can fire, and a budget limits how often they do.
 
-pub(crate) mod config;
-pub mod controller;
+mod config;
+mod controller;
 pub(crate) mod election;
 pub mod ledger;
-pub(crate) mod log;
-pub(crate) mod machine;
+mod log;
+mod machine;
 pub mod member;
 pub mod mirror;
 mod model;
@@ -30,7 +30,7 @@ pub(crate) mod reconfig;
 pub(crate) mod replication;
 pub mod rules;
 pub mod settle;
-pub(crate) mod slots;
+mod slots;
 pub(crate) mod step;
 
 pub use config::{Config, Flushing};

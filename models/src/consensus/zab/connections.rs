@@ -26,7 +26,7 @@ pub struct Service {
 }
 
 impl Service {
-    pub fn connection(&self, client: NodeId) -> Option<Connection> {
+    pub(crate) fn connection(&self, client: NodeId) -> Option<Connection> {
         let found = self.connections.iter().find(|(other, _)| *other == client);
         found.map(|(_, connection)| *connection)
     }
@@ -37,7 +37,7 @@ impl Service {
     }
 
     /// Removes the connection of a client. The leader keeps the owner of its session.
-    pub fn leaves(&mut self, client: NodeId) {
+    pub(crate) fn leaves(&mut self, client: NodeId) {
         self.connections.retain(|(other, _)| *other != client);
         self.waiting.retain(|(other, _)| *other != client);
     }
@@ -49,7 +49,7 @@ impl Service {
     }
 
     /// Returns true if `server` owns the client's session, according to this leader.
-    pub fn is_owned(&self, client: NodeId, server: NodeId) -> bool {
+    pub(crate) fn is_owned(&self, client: NodeId, server: NodeId) -> bool {
         self.owners.contains(&(client, server))
     }
 

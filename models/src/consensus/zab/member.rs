@@ -72,7 +72,7 @@ pub enum Role {
 
 impl Role {
     /// Returns the role of a server that looks for a leader and has no followers yet.
-    pub fn looking() -> Self {
+    pub(crate) fn looking() -> Self {
         Self::Looking { infos: BTreeMap::new() }
     }
 }
@@ -89,7 +89,7 @@ pub struct Member {
 
 impl Member {
     /// Returns the newest epoch that it has accepted (`acceptedEpoch`).
-    pub fn accepted(&self) -> Epoch {
+    pub(crate) fn accepted(&self) -> Epoch {
         (*self.accepted.read()).max(self.current())
     }
 
@@ -104,13 +104,13 @@ impl Member {
     }
 
     /// Changes the role and drops all client connections. Returns the previous role.
-    pub fn turn(&mut self, role: Role) -> Role {
+    pub(crate) fn turn(&mut self, role: Role) -> Role {
         self.service = Service::default();
         core::mem::replace(&mut self.role, role)
     }
 
     /// Writes the accepted epoch, and flushes it if `flush` is set.
-    pub fn accept(&mut self, epoch: Epoch, flush: bool) {
+    pub(crate) fn accept(&mut self, epoch: Epoch, flush: bool) {
         self.accepted.write(epoch);
         if flush {
             self.accepted.flush();
@@ -118,28 +118,28 @@ impl Member {
     }
 
     /// Writes and flushes the current epoch.
-    pub fn enter(&mut self, epoch: Epoch) {
+    pub(crate) fn enter(&mut self, epoch: Epoch) {
         self.current.write(epoch);
         self.current.flush();
     }
 
     /// Returns true if a power loss could change the accepted epoch.
-    pub fn is_at_risk(&self) -> bool {
+    pub(crate) fn is_at_risk(&self) -> bool {
         self.accepted.is_at_risk()
     }
 
-    pub fn lose_power(&mut self, fate: Fate) {
+    pub(crate) fn lose_power(&mut self, fate: Fate) {
         self.accepted.lose_power(fate);
     }
 
     /// Replaces the disk with an empty one.
-    pub fn wipe(&mut self) {
+    pub(crate) fn wipe(&mut self) {
         self.accepted = File::default();
         self.current = File::default();
     }
 
     /// Handles a closed connection or a stopped server. A leader removes the follower; a follower without its leader looks for a new one.
-    pub fn mark(&mut self, mark: Mark) {
+    pub(crate) fn mark(&mut self, mark: Mark) {
         match (&mut self.role, mark) {
             (_, Mark::Gone(id)) if id.is_client() => self.service.leaves(id),
             (Role::Leading(leading), Mark::Gone(id) | Mark::Dead(id)) => leading.forget(id),
@@ -157,7 +157,7 @@ impl Member {
 
 impl Leading {
     /// Removes a follower. Its acceptance of the epoch still counts.
-    pub fn forget(&mut self, id: NodeId) {
+    pub(crate) fn forget(&mut self, id: NodeId) {
         self.infos.remove(&id);
         self.synced = self.synced.without(id);
         self.acks.remove(&id);
@@ -181,12 +181,12 @@ impl Log {
     }
 
     /// Returns the number of flushed transactions.
-    pub fn flushed(&self) -> u32 {
+    pub(crate) fn flushed(&self) -> u32 {
         self.txns.durable() as u32
     }
 
     /// Returns the number of committed transactions, as far as this server has learned.
-    pub fn committed(&self) -> u32 {
+    pub(crate) fn committed(&self) -> u32 {
         self.committed
     }
 
@@ -196,7 +196,7 @@ impl Log {
     }
 
     /// Returns the zxid of the last transaction.
-    pub fn zxid(&self) -> Zxid {
+    pub(crate) fn zxid(&self) -> Zxid {
         last(self.txns())
     }
 
@@ -208,28 +208,28 @@ impl Log {
     }
 
     /// Appends a transaction without flushing it.
-    pub fn append(&mut self, txn: Txn) {
+    pub(crate) fn append(&mut self, txn: Txn) {
         self.txns.append(txn);
     }
 
     /// Returns the position where this log and `history` diverge.
-    pub fn parting(&self, history: &[Txn]) -> u32 {
+    pub(crate) fn parting(&self, history: &[Txn]) -> u32 {
         self.txns().iter().zip(history).take_while(|(a, b)| a == b).count() as u32
     }
 
     /// Keeps the first `end` transactions.
-    pub fn truncate(&mut self, end: u32) {
+    pub(crate) fn truncate(&mut self, end: u32) {
         self.txns.truncate(end as usize);
         self.committed = self.committed.min(end);
     }
 
     /// Flushes all transactions.
-    pub fn flush(&mut self) {
+    pub(crate) fn flush(&mut self) {
         self.txns.flush();
     }
 
     /// Returns how many transactions a power loss could remove.
-    pub fn at_risk(&self) -> usize {
+    pub(crate) fn at_risk(&self) -> usize {
         self.txns.at_risk()
     }
 
@@ -239,7 +239,7 @@ impl Log {
     }
 
     /// Resets the committed position, which is only in memory, when the process ends.
-    pub fn close(&mut self) {
+    pub(crate) fn close(&mut self) {
         self.committed = 0;
     }
 }

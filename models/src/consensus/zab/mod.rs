@@ -15,21 +15,21 @@
 //!
 //! The model has no clock. The role of a server determines which timers can fire, and a budget limits how often they do.
 
-pub mod broadcast;
-pub mod client;
-pub(crate) mod config;
-pub mod connections;
-pub mod election;
-pub(crate) mod ledger;
+pub(crate) mod broadcast;
+pub(crate) mod client;
+mod config;
+pub(crate) mod connections;
+pub(crate) mod election;
+mod ledger;
 pub mod member;
 mod model;
-pub mod process;
-pub(crate) mod rules;
-pub mod service;
-pub(crate) mod session;
+pub(crate) mod process;
+mod rules;
+pub(crate) mod service;
+mod session;
 pub mod settle;
-pub(crate) mod slots;
-pub mod step;
+mod slots;
+pub(crate) mod step;
 
 pub use config::Config;
 pub use ledger::{Fact, Ledger};

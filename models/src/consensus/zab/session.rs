@@ -21,7 +21,7 @@ pub enum Place {
 
 impl Place {
     /// Returns the server that it is connected or connecting to.
-    pub fn server(self) -> Option<NodeId> {
+    pub(crate) fn server(self) -> Option<NodeId> {
         match self {
             Self::Nowhere => None,
             Self::Asking(id) | Self::Served(id) | Self::Reading(id) => Some(id),

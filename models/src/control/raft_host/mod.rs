@@ -12,7 +12,7 @@
 
 mod channel;
 mod clock;
-pub mod committed;
+mod committed;
 pub(crate) mod controller;
 pub(crate) mod manager;
 

@@ -1,6 +1,6 @@
 //! ZooKeeper as a single tree: sessions, ephemeral nodes, versions, conditional and multi writes, one-shot watches.
 
-pub mod ensemble;
+pub(crate) mod ensemble;
 mod order;
 mod tree;
 mod writes;

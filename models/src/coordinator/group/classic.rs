@@ -106,7 +106,7 @@ impl ClassicGroup {
     }
 
     /// Returns the rebalance timeout that runs, with the members that it would remove. `None` if it would remove none.
-    pub fn awaited(&self) -> Option<(Timer, Vec<&ClassicMember>)> {
+    pub(crate) fn awaited(&self) -> Option<(Timer, Vec<&ClassicMember>)> {
         let members = self.members.values();
         let (timer, awaited): (_, Vec<_>) = match self.phase {
             Phase::PreparingRebalance if self.delay.is_some() => return None,

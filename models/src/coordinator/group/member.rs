@@ -164,13 +164,13 @@ impl Member {
     }
 
     /// Returns true if the member is a leader, and the topics differ from those that it has divided.
-    pub fn has_divided_other_topics(&self, partition_count: &dyn Fn(&str) -> u32) -> bool {
+    pub(crate) fn has_divided_other_topics(&self, partition_count: &dyn Fn(&str) -> u32) -> bool {
         let mut divided = self.divided.iter().flatten();
         self.stage == Stage::Stable && divided.any(|(topic, count)| partition_count(topic) != *count)
     }
 
     /// Handles an error of the coordinator. A request that failed for lack of a coordinator is repeated.
-    pub fn refused(&mut self, error: CoordinatorError, settings: &Settings) {
+    pub(crate) fn refused(&mut self, error: CoordinatorError, settings: &Settings) {
         use CoordinatorError as E;
         let is_classic = matches!(settings.strategy, Strategy::Classic(_));
         if [E::NotCoordinator, E::CoordinatorNotAvailable].contains(&error) {

@@ -171,7 +171,7 @@ pub struct Joined {
 
 impl Joined {
     /// Drops the partitions of the members without the latest generation. Kafka: `AbstractStickyAssignor` before KAFKA-14639.
-    pub fn drop_older_claims(&mut self) {
+    pub(crate) fn drop_older_claims(&mut self) {
         let all = self
             .members
             .values_mut()

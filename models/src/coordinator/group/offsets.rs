@@ -29,7 +29,7 @@ impl Offsets {
     }
 
     /// Returns true if an open transaction has an offset for the partition.
-    pub fn is_pending(&self, partition: &TopicPartition) -> bool {
+    fn is_pending(&self, partition: &TopicPartition) -> bool {
         self.pending.values().any(|offsets| offsets.contains_key(partition))
     }
 

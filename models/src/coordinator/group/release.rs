@@ -37,14 +37,14 @@ pub struct Release {
 
 impl Release {
     /// The rules of the newest release, which has every change.
-    pub const LATEST: Self = Self::of((u32::MAX, 0));
+    pub(crate) const LATEST: Self = Self::of((u32::MAX, 0));
 
     /// The newest rules for a search. It omits the entry of a new group, which adds states and changes only error codes.
     /// A member has the `client.id` of its current process, because a search finds the sessions of a client by it.
     ///
     /// Differs from Kafka: in a search, a new classic group has no record in `__consumer_offsets` before its first
     /// generation. Kafka writes one, but that changes only error codes.
-    pub const SEARCHED: Self = Self {
+    pub(crate) const SEARCHED: Self = Self {
         stores_new_groups: false,
         keeps_first_client: false,
         ..Self::LATEST

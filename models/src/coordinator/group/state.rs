@@ -261,7 +261,7 @@ impl Membership {
 
 impl ClassicGroup {
     /// Returns true if the members are consumers.
-    pub fn has_consumers(&self) -> bool {
+    pub(crate) fn has_consumers(&self) -> bool {
         self.protocol_type.as_deref() == Some(CONSUMER_TYPE)
     }
 }
@@ -306,7 +306,7 @@ impl ConsumerGroup {
 
 impl ConsumerMember {
     /// Returns true if the member has its target of this epoch.
-    pub fn has_reached(&self, epoch: i32) -> bool {
+    pub(crate) fn has_reached(&self, epoch: i32) -> bool {
         self.progress == Progress::Stable && self.epoch == epoch
     }
 }

@@ -54,7 +54,7 @@ impl<H: Host> Runtime<'_, H> {
     }
 
     /// Refuses the requests that wait with `NOT_COORDINATOR`, and drops the state.
-    pub fn resign(&mut self) {
+    pub(crate) fn resign(&mut self) {
         self.to_all_groups(&group::Input::Resigned);
         for id in self.state.transactions.keys().cloned().collect::<Vec<_>>() {
             self.to_transaction(&id, txn::Input::Resigned);
@@ -67,7 +67,7 @@ impl<H: Host> Runtime<'_, H> {
     }
 
     /// Completes the replicated appends, and sends the markers that are due.
-    pub fn catch_up(&mut self) {
+    pub(crate) fn catch_up(&mut self) {
         self.complete_appends(|host, end| host.leadership().is_some_and(|own| own.has_replicated(end)));
         self.send_markers();
     }

@@ -55,7 +55,7 @@ impl<H: Host> Runtime<'_, H> {
     }
 
     /// Gives a transactional id an input, and performs the effects.
-    pub fn to_transaction(&mut self, id: &H::Transaction, input: Input) {
+    pub(crate) fn to_transaction(&mut self, id: &H::Transaction, input: Input) {
         let transaction = &mut self.state.transactions.entry(id.clone()).or_default().transaction;
         let effects = in_context(&self.host, id, |context| transaction.handle(input, context));
         self.perform_for_transaction(id, effects);
@@ -94,7 +94,7 @@ impl<H: Host> Runtime<'_, H> {
     }
 
     /// Makes the markers of a transactional id due that have failed.
-    pub fn retry_markers(&mut self, id: &H::Transaction) {
+    pub(crate) fn retry_markers(&mut self, id: &H::Transaction) {
         if let Some(own) = self.state.transactions.get_mut(id) {
             own.change_deliveries(Delivery::Failed, Delivery::Due);
         }

@@ -300,7 +300,7 @@ impl Consumer {
     }
 
     /// Returns true if such a request has no result.
-    pub fn awaits(&self, purpose: Purpose) -> bool {
+    pub(crate) fn awaits(&self, purpose: Purpose) -> bool {
         self.awaited.contains(&purpose)
     }
 

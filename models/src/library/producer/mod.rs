@@ -43,7 +43,7 @@ const RECORD_BYTES: u32 = 7;
 ///
 /// # Panics
 /// If producers never get this input.
-pub fn on_input(
+pub(crate) fn on_input(
     (own, timers): (&mut Sender, &mut Timers<Timer>),
     cx: &mut Context<'_>,
     me: ClientId,
@@ -74,7 +74,7 @@ pub fn on_input(
 
 /// Returns true if an armed timer can be the next one to fire. The delivery timeouts of batches expire in the order of their records,
 /// and so do the timeouts of the requests on a connection. A clock keeps this order by itself.
-pub fn is_next(own: &Sender, pace: TimeModel, timer: Timer) -> bool {
+pub(crate) fn is_next(own: &Sender, pace: TimeModel, timer: Timer) -> bool {
     match timer {
         _ if pace == TimeModel::Clock => true,
         Timer::Batch(BatchTimer::Delivery, first) => {

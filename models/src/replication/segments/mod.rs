@@ -28,7 +28,7 @@ pub use batch::{BATCH_BYTES, MARKER, StoredBatch, StoredRecord, record_bytes};
 pub use retention::{Bounds, NewStart};
 pub use scheduler::{Cleaned, Intervals, LogScheduler, Needs, Standing, Task};
 pub use segment::{ActiveSegment, Segment};
-pub use settings::{LogSettings, WHOLE};
+pub use settings::LogSettings;
 
 use segment::Indexes;
 
@@ -74,7 +74,7 @@ impl LogFiles {
     }
 
     /// Returns the number of records that compactions have removed.
-    pub fn removed_count(&self) -> usize {
+    fn removed_count(&self) -> usize {
         self.removed.len()
     }
 
@@ -154,22 +154,8 @@ impl LogFiles {
         self.segments.push(Segment::next(base, settings, indexes));
     }
 
-    /// Removes the batches from an offset on.
-    pub fn truncate(&mut self, to: i64) {
-        while self.segments.len() > 1 && self.segments.last().is_some_and(|last| last.base >= to) {
-            self.segments.pop();
-        }
-        self.active().truncate(to);
-        self.forget_compaction_from(to);
-    }
-
-    /// Removes everything, and continues at this offset.
-    pub fn begin_at(&mut self, base: i64, settings: &LogSettings) {
-        *self = Self::new(base, settings);
-    }
-
     /// Returns the size of the log in bytes.
-    pub fn size(&self) -> u64 {
+    fn size(&self) -> u64 {
         self.segments.iter().map(|segment| segment.size).sum()
     }
 

@@ -241,7 +241,7 @@ fn records_of_aborted_transactions_are_removed_and_their_markers_later() {
 #[test]
 fn truncation_removes_later_segments() {
     let mut files = recorded(&small());
-    files.truncate(8);
+    files.mirror(vec![(0, 6, Vec::new()), (6, 8, Vec::new())], 0, &small());
     assert_eq!((files.end(), files.segments.len()), (8, 2));
     assert_eq!(layout(&files)[1], (6, vec![6, 7]));
     files.append(batch(8, 100, &[(None, Some("new"))]), &small());

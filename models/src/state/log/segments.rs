@@ -79,7 +79,7 @@ impl LocalSegments {
     }
 
     /// The base offsets, in order.
-    pub fn bases(&self) -> impl Iterator<Item = Offset> + '_ {
+    pub(crate) fn bases(&self) -> impl Iterator<Item = Offset> + '_ {
         self.bases.iter().map(|(base, _)| *base)
     }
 
@@ -92,12 +92,12 @@ impl LocalSegments {
     }
 
     /// The base offset of the first segment.
-    pub fn first_base(&self) -> Offset {
+    pub(crate) fn first_base(&self) -> Offset {
         self.bases[0].0
     }
 
     /// The base offset of the active segment.
-    pub fn active_base(&self) -> Offset {
+    pub(crate) fn active_base(&self) -> Offset {
         self.bases[self.bases.len() - 1].0
     }
 
@@ -111,25 +111,25 @@ impl LocalSegments {
     }
 
     /// Returns all segments but the active one.
-    pub fn closed(&self) -> impl Iterator<Item = LocalSegment> + '_ {
+    pub(crate) fn closed(&self) -> impl Iterator<Item = LocalSegment> + '_ {
         self.all(self.active_base()).take(self.bases.len() - 1)
     }
 
     /// Begins a new active segment.
-    pub fn roll(&mut self, base: Offset) {
+    pub(crate) fn roll(&mut self, base: Offset) {
         assert!(base > self.active_base(), "an empty segment is not rolled");
         self.bases.push((base, None));
     }
 
     /// Sets the size of the segment with this base offset, if there is one.
-    pub fn set_bytes(&mut self, base: Offset, bytes: u64) {
+    pub(crate) fn set_bytes(&mut self, base: Offset, bytes: u64) {
         if let Ok(at) = self.bases.binary_search_by_key(&base, |(base, _)| *base) {
             self.bases[at].1 = Some(bytes);
         }
     }
 
     /// Deletes the segments before the one with this base offset.
-    pub fn delete_below(&mut self, base: Offset) {
+    pub(crate) fn delete_below(&mut self, base: Offset) {
         assert!(base <= self.active_base(), "the active segment stays");
         self.bases.retain(|(other, _)| *other >= base);
         self.irregular.retain(|other, _| *other >= base);
@@ -139,7 +139,7 @@ impl LocalSegments {
     }
 
     /// Removes the segments that begin after the new end of the log.
-    pub fn truncate(&mut self, end: Offset) {
+    pub(crate) fn truncate(&mut self, end: Offset) {
         let kept = self.bases.partition_point(|(base, _)| *base <= end).max(1);
         self.bases.truncate(kept);
         self.bases[kept - 1].1 = None;

@@ -43,7 +43,7 @@ impl Log {
     }
 
     /// The entries of the epoch cache for a range of offsets. Kafka: `LeaderEpochFileCache.epochEntriesInRange`.
-    pub fn epochs_between(&self, from: Offset, to: Offset) -> Epochs {
+    pub(crate) fn epochs_between(&self, from: Offset, to: Offset) -> Epochs {
         let later = self.epochs.iter().filter(|(_, start)| from < *start && *start < to);
         let first = self.epoch_at(from).map(|epoch| (epoch, from));
         first.into_iter().chain(later.copied()).collect()

@@ -73,7 +73,7 @@ pub struct MetadataCache {
 
 impl MetadataCache {
     /// Applies the next event. Two leaders can write about one segment, so an event that would move it backwards is ignored.
-    pub fn apply(&mut self, rules: Rules<'_>, event: &RemoteSegment) {
+    pub(crate) fn apply(&mut self, rules: Rules<'_>, event: &RemoteSegment) {
         let is_next = match self.segments.get(&event.id) {
             Some(known) => known.state < event.state,
             None => event.state == SegmentState::CopyStarted,
@@ -124,14 +124,14 @@ impl MetadataCache {
     }
 
     /// Returns the finished segment with this offset of this epoch.
-    pub fn lookup(&self, epoch: LeaderEpoch, offset: Offset) -> Option<&RemoteSegment> {
+    pub(crate) fn lookup(&self, epoch: LeaderEpoch, offset: Offset) -> Option<&RemoteSegment> {
         let (_, id) = self.epochs.get(&epoch)?.by_offset.range(..=offset).next_back()?;
         let segment = self.segments.get(id)?;
         (offset < segment.part(epoch)?.end).then_some(segment)
     }
 
     /// Returns the offset after the last one of this epoch that was copied. Kafka: `highestOffsetForEpoch`.
-    pub fn end_of_epoch(&self, epoch: LeaderEpoch) -> Option<Offset> {
+    pub(crate) fn end_of_epoch(&self, epoch: LeaderEpoch) -> Option<Offset> {
         self.epochs.get(&epoch).map(|index| index.end)
     }
 
@@ -141,7 +141,7 @@ impl MetadataCache {
     }
 
     /// Returns those with records of an epoch, by their base offsets. Among equal ones, the one that a lookup finds is first.
-    pub fn of_epoch(&self, epoch: LeaderEpoch) -> Vec<&RemoteSegment> {
+    pub(crate) fn of_epoch(&self, epoch: LeaderEpoch) -> Vec<&RemoteSegment> {
         let is_indexed = |segment: &RemoteSegment| {
             let found = segment.part(epoch).and_then(|part| self.lookup(epoch, part.base));
             found.is_some_and(|found| found.id == segment.id)

@@ -52,12 +52,12 @@ impl RemoteStore {
     }
 
     /// Returns the files of a segment. `None` if the request fails, because they are deleted or the store is down.
-    pub fn fetch(&self, id: SegmentId) -> Option<&StoredSegment> {
+    pub(crate) fn fetch(&self, id: SegmentId) -> Option<&StoredSegment> {
         self.objects.get(&id).filter(|_| self.health == StoreHealth::Up)
     }
 
     /// Drops the segments of a deleted topic when the next one of its name begins.
-    pub fn begin_topic(&mut self, topic: TopicId) {
+    pub(crate) fn begin_topic(&mut self, topic: TopicId) {
         if self.topic < topic {
             *self = Self {
                 topic,

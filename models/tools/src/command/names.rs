@@ -152,7 +152,7 @@ impl Nodes {
     }
 
     /// Returns the rows of the scenario.
-    pub fn deployment(&self) -> &[Instance] {
+    pub(crate) fn deployment(&self) -> &[Instance] {
         &self.deployment
     }
 
@@ -242,7 +242,7 @@ impl Nodes {
     }
 
     /// Returns the first log directory of a node.
-    pub fn log_dir(&self, id: NodeId) -> String {
+    fn log_dir(&self, id: NodeId) -> String {
         let own = self
             .row(Process::Node(id))
             .and_then(|row| row.log_dirs.first().cloned());

@@ -25,8 +25,9 @@ use crate::tools::configs::on_topics;
 use crate::tools::view::TopicView;
 
 pub use page::markdown;
-pub use row::{Class, Owner, Row};
-pub use table::TABLE;
+use row::Row;
+pub use row::{Class, Owner};
+pub(crate) use table::TABLE;
 
 /// The reason of a name that the table lacks.
 const UNLISTED: &str = "unknown to sim";

@@ -14,7 +14,7 @@ use crate::tools::output::ToolOutput;
 use crate::tools::release::{KafkaRelease, Release};
 
 pub use cluster::{ClusterConfigs, Move, Settings};
-pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym, broker_default};
+pub use described::{ConfigRefusal, ConfigSource, DescribedConfig, Entity, Synonym};
 pub use names::{MESSAGE_FORMAT, is_dynamic, is_topic_setting, on_topics, type_number};
 pub use tiers::tier_refusal;
 

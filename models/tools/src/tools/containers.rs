@@ -74,7 +74,7 @@ impl Container {
 }
 
 /// Returns a line for each container. A template that begins with `table` gets headings and aligned columns.
-pub fn list(containers: &[Container], template: &str) -> Result<ToolOutput, String> {
+pub(crate) fn list(containers: &[Container], template: &str) -> Result<ToolOutput, String> {
     let template = template.replace(r"\t", "\t");
     let columns = template.strip_prefix("table ");
     let template = columns.unwrap_or(&template);

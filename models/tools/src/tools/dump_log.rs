@@ -81,11 +81,6 @@ fn record_lines(batch: &StoredBatch) -> Vec<String> {
     batch.records.iter().map(line).collect()
 }
 
-/// Returns the dump of the log file of a segment. `with_data` is `--print-data-log`.
-pub fn dump(file: &str, segment: &Segment, with_data: bool) -> ToolOutput {
-    dump_damaged(file, segment, with_data, &|_| None)
-}
-
 /// Does the same for a file with damage. `damage_of` gets the place of a batch in the file. From Kafka's source,
 /// `DumpLogSegments.dumpLog`.
 pub fn dump_damaged(

@@ -108,18 +108,6 @@ pub fn leader_election(
     ToolOutput::failure(stdout, exception_lines(edition, &summary, causes))
 }
 
-/// Returns the output of the tool if the controller does not respond within 30 s.
-///
-/// From Kafka's source, not recorded. `cause` is the message of the client's exception.
-pub fn timed_out(edition: KafkaRelease, cause: &str) -> ToolOutput {
-    let message = "Timeout waiting for election results";
-    let cause = format!("Caused by: org.apache.kafka.common.errors.TimeoutException: {cause}");
-    ToolOutput::failure(
-        vec![message.to_owned()],
-        exception_lines(edition, message, [cause].into_iter()),
-    )
-}
-
 fn is_reported(scope: Scope, answer: ElectionResult) -> bool {
     scope == Scope::Named || answer != ElectionResult::NotNeeded
 }

@@ -14,7 +14,7 @@ const KRAFT_VERSION: &str = levels::Feature::Kraft.name();
 
 /// A feature that the brokers of a release support.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Feature {
+pub(crate) struct Feature {
     pub name: &'static str,
     /// Lowest level that the brokers support.
     pub min_version: u16,
@@ -57,7 +57,7 @@ static TABLE: [([Feature; levels::Feature::ALL.len()], usize); levels::Release::
 ///
 /// Recorded: all features of 4.3, and the finalized levels of all releases. The ranges of 3.3 to 4.2 and of 4.4 are from
 /// Kafka's source.
-pub const fn supported_features(release: Release) -> &'static [Feature] {
+const fn supported_features(release: Release) -> &'static [Feature] {
     // Not every release needs an edition of the tools, so the position in the enum does not give the row.
     let mut row = 0;
     while row < TABLE.len() {
@@ -91,7 +91,7 @@ pub(super) fn bootstrap_levels_at(metadata_version: u16) -> Vec<(&'static str, u
 }
 
 /// Returns the name of a `metadata.version` level.
-pub fn metadata_version_name(level: u16) -> String {
+pub(crate) fn metadata_version_name(level: u16) -> String {
     levels::metadata_version::name(level).map_or_else(|| format!("UNKNOWN {level}"), str::to_owned)
 }
 

@@ -13,7 +13,7 @@ pub fn string_hash(text: &str) -> i32 {
 }
 
 /// Returns Kafka's `TopicPartition.hashCode`.
-pub fn topic_partition_hash(topic: &str, partition: u32) -> i32 {
+pub(crate) fn topic_partition_hash(topic: &str, partition: u32) -> i32 {
     let partition = partition.cast_signed();
     let of_partition = 31_i32.wrapping_add(partition).wrapping_mul(31);
     of_partition.wrapping_add(string_hash(topic))
@@ -30,7 +30,7 @@ pub enum InitialTable {
 
 impl InitialTable {
     /// Returns the number of buckets with `len` elements. The table doubles when more than three quarters are full.
-    pub fn buckets_with(self, len: usize) -> usize {
+    fn buckets_with(self, len: usize) -> usize {
         let initial = match self {
             InitialTable::Default => 16,
             InitialTable::SizedFor(expected) => expected.next_power_of_two(),
@@ -47,7 +47,7 @@ fn threshold(buckets: usize) -> usize {
 }
 
 /// Returns the bucket of a hash in a Java `HashMap`. `buckets` is a power of two.
-pub fn bucket(hash: i32, buckets: usize) -> usize {
+pub(crate) fn bucket(hash: i32, buckets: usize) -> usize {
     let hash = hash.cast_unsigned();
     (hash ^ (hash >> 16)) as usize & (buckets - 1)
 }
@@ -144,7 +144,7 @@ fn trie<T>(items: Vec<T>, shift: u32, hash: &dyn Fn(&T) -> i32) -> Vec<T> {
 }
 
 /// Returns the elements in the iteration order of an immutable Scala map. Up to four elements keep their order.
-pub fn scala_map_order<T>(items: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T> {
+pub(crate) fn scala_map_order<T>(items: Vec<T>, hash: impl Fn(&T) -> i32) -> Vec<T> {
     if items.len() > SMALL_SET_LEN {
         trie(items, 0, &hash)
     } else {

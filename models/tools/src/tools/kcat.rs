@@ -199,7 +199,7 @@ impl Template {
     ///
     /// # Errors
     /// If the format is not modelled.
-    pub fn new(format: Option<&str>, shows_nulls: bool) -> Result<Self, String> {
+    pub(crate) fn new(format: Option<&str>, shows_nulls: bool) -> Result<Self, String> {
         let text = format.unwrap_or_default().replace("%%", "");
         let is_modelled = |rest: &str| rest.starts_with(['t', 'p', 'o', 'k', 'K', 's', 'S', 'T', 'h']);
         if let Some(rest) = text.split('%').skip(1).find(|rest| !is_modelled(rest)) {

@@ -26,7 +26,7 @@ pub(crate) mod produced;
 pub mod quorum;
 pub mod reassign;
 pub mod records;
-pub(crate) mod release;
+mod release;
 pub mod storage;
 pub mod topics;
 pub mod transactions;

@@ -41,7 +41,7 @@ impl ToolOutput {
     }
 
     /// Returns the shell's error for a script that the release does not have.
-    pub fn no_such_script(script: &str) -> ToolOutput {
+    pub(crate) fn no_such_script(script: &str) -> ToolOutput {
         ToolOutput {
             stdout: Vec::new(),
             stderr: vec![format!("{script}: command not found")],

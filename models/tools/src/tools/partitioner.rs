@@ -19,7 +19,7 @@ impl KeyHash {
 }
 
 /// Returns Kafka's `Utils.murmur2` of a key.
-pub fn murmur2(key: &[u8]) -> u32 {
+fn murmur2(key: &[u8]) -> u32 {
     const MULTIPLIER: u32 = 0x5bd1_e995;
     let length = u32::try_from(key.len()).unwrap_or(u32::MAX);
     let mut hash = 0x9747_b28c ^ length;

@@ -212,7 +212,7 @@ impl KafkaRelease {
     }
 
     /// Returns the package of `AdminCommandFailedException`, which moved twice.
-    pub fn command_exceptions(self) -> &'static str {
+    pub(crate) fn command_exceptions(self) -> &'static str {
         match self.release() {
             release if release < Release::V3_6 => "kafka.common",
             release if release < Release::V4_1 => "org.apache.kafka.server.common",

@@ -252,7 +252,7 @@ fn too_few_brokers(edition: KafkaRelease, replication_factor: u32, brokers: u32)
 }
 
 /// Returns the error for a number of partitions that does not increase.
-pub fn not_an_increase(edition: KafkaRelease, topic: &str, current: u32, requested: u32) -> String {
+fn not_an_increase(edition: KafkaRelease, topic: &str, current: u32, requested: u32) -> String {
     match (edition.control_plane(), current == requested) {
         (ControlPlane::Kraft, true) => format!("Topic already has {current} partition(s)."),
         (ControlPlane::Kraft, false) => {

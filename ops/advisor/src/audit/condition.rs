@@ -102,11 +102,6 @@ impl Condition {
         }
     }
 
-    /// Returns true if a write with `acks=all` is accepted. The leader requires at most as many replicas as there are.
-    pub fn accepts_writes(&self) -> bool {
-        self.in_sync >= self.min_isr.min(self.replicas.len()).max(1)
-    }
-
     /// Returns the same condition with this in-sync replica as its leader.
     pub(crate) fn led_by(&self, leader: u32) -> Self {
         let mut changed = self.clone();
@@ -115,7 +110,7 @@ impl Condition {
     }
 
     /// Returns the in-sync replicas, the leader first.
-    pub fn live(&self) -> &[u32] {
+    pub(crate) fn live(&self) -> &[u32] {
         &self.replicas[..self.in_sync]
     }
 
@@ -161,6 +156,7 @@ pub struct Group {
 }
 
 /// Returns the partitions in groups of the same condition, the weakest first. `min_isr` replaces the setting of all topics.
+#[cfg(test)]
 pub fn groups(topics: &[TopicView], min_isr: Option<usize>) -> Vec<Group> {
     grouped(rows(topics).map(|(topic, partition)| (name(topic, partition), Condition::of(topic, partition, min_isr))))
 }

@@ -21,7 +21,7 @@ pub enum FaultKind {
 
 impl FaultKind {
     /// All kinds, the mildest first.
-    pub const ALL: [Self; 4] = [Self::Stop, Self::Kill, Self::Power, Self::Wipe];
+    pub(crate) const ALL: [Self; 4] = [Self::Stop, Self::Kill, Self::Power, Self::Wipe];
 
     /// Returns the word for this kind.
     pub fn name(self) -> &'static str {
@@ -34,12 +34,12 @@ impl FaultKind {
     }
 
     /// Returns true if an operator causes it on purpose.
-    pub fn is_planned(self) -> bool {
+    pub(crate) fn is_planned(self) -> bool {
         self == Self::Stop
     }
 
     /// Returns true if records on the disk are lost.
-    pub fn is_hard(self) -> bool {
+    pub(crate) fn is_hard(self) -> bool {
         match self {
             Self::Stop | Self::Kill => false,
             Self::Power | Self::Wipe => true,

@@ -28,7 +28,7 @@
 mod changes;
 pub(crate) mod condition;
 pub(crate) mod faults;
-pub mod fewest;
+mod fewest;
 mod implied;
 mod oversized;
 mod questions;
@@ -53,7 +53,7 @@ use search::Search;
 use trial::Trial;
 
 pub use changes::{Change, Effects};
-pub use condition::{Condition, ElectableReplicas, Group, groups};
+pub use condition::{Condition, ElectableReplicas, Group};
 pub use faults::{ALL_ORDERS_MAX, Fault, FaultKind};
 pub use implied::{Implied, NEW_TOPIC, implied};
 pub use oversized::{OversizedScenario, is_large, large};
@@ -62,17 +62,6 @@ pub use release::Release;
 pub use single::{ControlPlane, Failure, FailureDomain, Impact, SingleFailures, single_failures};
 pub use voters::{Voter, Voters};
 pub use warnings::warnings;
-
-/// Returns the answers in the order of [`Question::ALL`].
-///
-/// `base` has the preset, the control plane and the settings of the cluster.
-///
-/// # Errors
-/// If the cluster cannot be simulated.
-pub fn audit(base: &Scenario, condition: &Condition, limits: &Limits) -> Result<[Answer; 4], Refusal> {
-    let answers = answers(base, ("t-0", condition), limits, &Question::ALL)?;
-    Ok(answers.try_into().expect("each question has an answer"))
-}
 
 /// Returns the answers to these questions for a partition with this name, such as `orders-0`.
 ///

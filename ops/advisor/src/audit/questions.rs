@@ -20,9 +20,7 @@ pub enum Question {
 }
 
 impl Question {
-    /// The questions about unplanned faults, in the order of the output.
-    pub const ALL: [Self; 4] = [Self::Writes, Self::Leader, Self::Loss, Self::LossOfDisks];
-    /// These and the question about planned stops.
+    /// The questions about unplanned faults and about planned stops, in the order of the output.
     pub const WITH_STOPS: [Self; 5] = [
         Self::Writes,
         Self::Leader,

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use sim_formats::scenario::schema::Control;
 use sim_tools::tools::pasted::parse;
 
+use super::condition::groups;
 use super::*;
 
 fn table(configs: &str, isr: &str) -> Vec<sim_tools::tools::view::TopicView> {
@@ -24,7 +25,14 @@ fn answers_within(limits: &Limits, preset: &str, configs: &str, isr: &str) -> Ve
     let mut base = Scenario::new("audit", Control::kraft([100]), [1]);
     preset.clone_into(&mut base.preset);
     let groups = groups(&table(configs, isr), None);
-    let found = audit(&base, &groups[0].condition, limits).expect("the cluster is simulated");
+    let questions = [
+        Question::Writes,
+        Question::Leader,
+        Question::Loss,
+        Question::LossOfDisks,
+    ];
+    let found =
+        super::answers(&base, ("t-0", &groups[0].condition), limits, &questions).expect("the cluster is simulated");
     let text = |answer: &Answer| match answer.weakness() {
         None => answer.figure(),
         Some(found) => found

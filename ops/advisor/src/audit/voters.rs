@@ -101,12 +101,12 @@ impl Voters {
     }
 
     /// Returns the voters that run before any fault.
-    pub fn running(&self) -> impl Iterator<Item = &Voter> {
+    pub(crate) fn running(&self) -> impl Iterator<Item = &Voter> {
         self.all.iter().filter(|voter| !voter.is_down)
     }
 
     /// Returns true if so many voters are a majority.
-    pub fn is_majority(&self, count: usize) -> bool {
+    pub(crate) fn is_majority(&self, count: usize) -> bool {
         2 * count > self.all.len()
     }
 
@@ -116,7 +116,7 @@ impl Voters {
     }
 
     /// Returns the word for one voter that is not a broker.
-    pub fn noun(&self) -> &'static str {
+    pub(crate) fn noun(&self) -> &'static str {
         if self.is_zookeeper {
             "ZooKeeper server"
         } else {

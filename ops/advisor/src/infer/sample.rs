@@ -130,10 +130,6 @@ impl<'s> Tables<'s> {
             .collect()
     }
 
-    pub(super) fn all(&self) -> Sample<'_> {
-        self.sample(&(0..self.rows.len()).collect::<Vec<_>>())
-    }
-
     /// Returns the cluster with these rows only, in the state of the first table.
     pub(super) fn sample(&self, rows: &[usize]) -> Sample<'_> {
         let rows: Vec<&Row> = rows.iter().map(|at| &self.rows[*at]).collect();

@@ -72,7 +72,7 @@ impl Survival {
     }
 
     /// Returns the row that an operator should mend first.
-    pub fn weakest(&self) -> Option<(&Table, &Row)> {
+    pub(crate) fn weakest(&self) -> Option<(&Table, &Row)> {
         self.weakest_of(|row| row.concern().is_some())
     }
 

@@ -75,7 +75,7 @@ pub struct Loss {
 
 impl Loss {
     /// Returns the cause that `sim run` and `sim explore` name for such a run.
-    pub fn cause(&self) -> Option<&Cause> {
+    pub(crate) fn cause(&self) -> Option<&Cause> {
         let find = |scenario: &Scenario| {
             let loss = timed::outcomes_at_worst(scenario).into_iter().find(Outcome::is_loss);
             loss.map(|loss| loss.cause)
@@ -90,7 +90,7 @@ impl Loss {
             .as_ref()
     }
 
-    pub fn trace(&self) -> Option<TraceFile> {
+    pub(crate) fn trace(&self) -> Option<TraceFile> {
         trace_of_loss(self.scenario.clone()?).ok()
     }
 }
@@ -175,7 +175,7 @@ impl<'b> Simulator<'b> {
         })
     }
 
-    pub fn trial<'t>(&self, partition: &'t str, condition: &'t Condition) -> Trial<'t>
+    pub(crate) fn trial<'t>(&self, partition: &'t str, condition: &'t Condition) -> Trial<'t>
     where
         'b: 't,
     {
@@ -188,7 +188,7 @@ impl<'b> Simulator<'b> {
     }
 
     /// Leaders move, so this is the worse effect with the leader among the failed brokers, and with it elsewhere.
-    pub fn effect(&mut self, partition: &str, condition: &Condition, hit: &Hit<'_>) -> Result<Effect, Refusal> {
+    pub(crate) fn effect(&mut self, partition: &str, condition: &Condition, hit: &Hit<'_>) -> Result<Effect, Refusal> {
         let Hit { failure, site, .. } = hit;
         let case = Case {
             failure: *failure,

@@ -76,7 +76,7 @@ pub(super) struct Domains<'c> {
 }
 
 impl<'c> Domains<'c> {
-    pub fn of(cluster: &'c Cluster) -> Self {
+    pub(crate) fn of(cluster: &'c Cluster) -> Self {
         let quorum = cluster.voters.clone().unwrap_or_else(|| {
             let mut usual = cluster.base.clone();
             racks::set_voters(&mut usual, QUORUM);
@@ -90,7 +90,7 @@ impl<'c> Domains<'c> {
     }
 
     /// Returns all hits of a partition with a leader.
-    pub fn hits(&self, condition: &Condition) -> Vec<Hit<'_>> {
+    pub(crate) fn hits(&self, condition: &Condition) -> Vec<Hit<'_>> {
         let live = condition.live();
         let mut hits = self.hits_of_racks(condition);
         let mut add = |failure, domain, site| hits.push(Hit { failure, domain, site });

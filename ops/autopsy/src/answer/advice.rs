@@ -56,7 +56,7 @@ pub(super) struct Advice {
 
 impl Advice {
     /// Advises on the replicas outside the ISR of a partition with a leader. Those that are down get a step of the recovery.
-    pub fn add_behind(&mut self, health: &PartitionHealth<'_>, is_refusing: bool) {
+    pub(crate) fn add_behind(&mut self, health: &PartitionHealth<'_>, is_refusing: bool) {
         let behind = health.behind();
         let down = health.down(&behind);
         let gain = if is_refusing {
@@ -76,7 +76,7 @@ impl Advice {
     }
 
     /// Adds the replicas for which a reassignment waits while their brokers run.
-    pub fn add_reassignment(&mut self, health: &PartitionHealth<'_>) {
+    pub(crate) fn add_reassignment(&mut self, health: &PartitionHealth<'_>) {
         let copying = difference(&health.state.adding, &health.state.isr);
         if !copying.is_empty() {
             let sentence = format!(
@@ -87,7 +87,7 @@ impl Advice {
         }
     }
 
-    pub fn add_sentence(&mut self, entry: PartitionEntry<'_>, rank: Urgency, sentence: String) {
+    pub(crate) fn add_sentence(&mut self, entry: PartitionEntry<'_>, rank: Urgency, sentence: String) {
         let label = entry.label();
         let partitions = self.sentences.entry((rank, sentence)).or_default();
         if partitions.last() != Some(&label) {
@@ -96,14 +96,14 @@ impl Advice {
     }
 
     /// Takes note of the brokers that a partition waits for.
-    pub fn note_starts(&mut self, health: &PartitionHealth<'_>, rank: Urgency, ids: &[BrokerId]) {
+    pub(crate) fn note_starts(&mut self, health: &PartitionHealth<'_>, rank: Urgency, ids: &[BrokerId]) {
         for id in ids.iter().filter(|id| !health.entry.history.is_cut_off(**id)) {
             *self.starts.entry(rank).or_default().entry(*id).or_default() += 1;
         }
     }
 
     /// Tries a clean stop of each broker of the ISR.
-    pub fn try_restarts(&mut self, health: &PartitionHealth<'_>) {
+    pub(crate) fn try_restarts(&mut self, health: &PartitionHealth<'_>) {
         let (state, min_isr) = (health.state, health.entry.min_isr());
         if state.leader.is_none() || state.isr.len() > min_isr.max(1) {
             return;
@@ -127,7 +127,7 @@ impl Advice {
 
     /// Puts the sentences around the steps of the recovery. Returns them, the brokers to start first, and the restarts that would do
     /// harm.
-    pub fn finish(self, recovery: &Recovery) -> (Vec<String>, Vec<BrokerId>, Vec<Restart>) {
+    pub(crate) fn finish(self, recovery: &Recovery) -> (Vec<String>, Vec<BrokerId>, Vec<Restart>) {
         let mut sentences: Vec<_> = self.sentences.into_iter().collect();
         for (_, partitions) in sentences.iter_mut().filter(|((rank, _), _)| *rank == Urgency::Elect) {
             partitions.retain(|label| !recovery.forced.contains(label));
@@ -170,7 +170,7 @@ impl Advice {
 
 impl Restart {
     /// Returns the warning as a sentence.
-    pub fn sentence(&self) -> String {
+    pub(crate) fn sentence(&self) -> String {
         let effects = [
             (&self.loses, "would lose records"),
             (&self.offline, "would have no leader"),

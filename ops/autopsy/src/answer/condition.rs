@@ -44,7 +44,7 @@ pub(crate) enum Condition {
 }
 
 impl Condition {
-    pub fn verdict(&self) -> Verdict {
+    pub(crate) fn verdict(&self) -> Verdict {
         match self {
             Self::EligibleButIncomplete(..) | Self::EligibleButAdded(_) | Self::Hole(..) => Verdict::AtRisk,
             Self::Damaged(..) | Self::NoneEligible | Self::Endless | Self::Waiting(_) => Verdict::Stuck,
@@ -78,7 +78,7 @@ impl<'h> PartitionHealth<'h> {
     }
 
     /// Returns the problems, the worst first.
-    pub fn conditions(&self) -> Vec<Condition> {
+    pub(crate) fn conditions(&self) -> Vec<Condition> {
         let state = self.state;
         let incomplete = self.eligible().into_iter().filter(|id| self.is_incomplete(*id));
         let mut all: Vec<Condition> = incomplete
@@ -138,14 +138,14 @@ impl<'h> PartitionHealth<'h> {
     }
 
     /// Whether a file shows all replicas that the controller may elect. A cluster with an ELR leaves no ISR without a leader.
-    pub fn is_eligibility_seen(&self) -> bool {
+    pub(crate) fn is_eligibility_seen(&self) -> bool {
         let seen = self.entry.partition.steps.last().map(|step| step.seen);
         let has_isr = self.state.leader.is_some() || !self.state.isr.is_empty();
         seen.is_some_and(|seen| seen.isr && (has_isr || seen.elr && self.basis == Basis::Seen))
     }
 
     /// Whether the segments of all replicas, and a clean stop, show that an eligible replica has all committed records.
-    pub fn has_all_records(&self, id: BrokerId) -> bool {
+    pub(crate) fn has_all_records(&self, id: BrokerId) -> bool {
         let lacks_nothing = self.comparison.as_ref().is_ok_and(|logs| logs.lacks(id).is_empty());
         lacks_nothing
             && self.complete().contains(&id)
@@ -154,7 +154,7 @@ impl<'h> PartitionHealth<'h> {
     }
 
     /// Whether a replica has a hole or a damaged batch. A follower fetches only behind its end, so it would keep that.
-    pub fn has_lasting_damage(&self, id: BrokerId) -> bool {
+    pub(crate) fn has_lasting_damage(&self, id: BrokerId) -> bool {
         kept_log(self.entry, id).is_some_and(|log| !log.flaws.is_empty()) || self.hole(id).is_some()
     }
 
@@ -169,7 +169,7 @@ impl<'h> PartitionHealth<'h> {
     /// Returns another replica whose checkpoint is ahead of that of the last leader, with both high watermarks.
     ///
     /// A leader that stops cleanly writes its last high watermark, and its followers learn theirs from it.
-    pub fn higher_checkpoint(&self, id: BrokerId) -> Option<((BrokerId, u64), u64)> {
+    pub(crate) fn higher_checkpoint(&self, id: BrokerId) -> Option<((BrokerId, u64), u64)> {
         let replicas = &self.entry.partition.replicas;
         let own = replicas.get(&id)?.checkpoint?;
         let all = replicas
@@ -211,7 +211,7 @@ impl<'h> PartitionHealth<'h> {
     /// Returns the brokers that the controller may elect without an unclean election, now or when they are back.
     ///
     /// If no file shows them, the rules leave at least the last leader.
-    pub fn eligible(&self) -> Brokers {
+    pub(crate) fn eligible(&self) -> Brokers {
         let state = self.state;
         if state.leader.is_none() && !self.is_eligibility_seen() {
             return self.logs.last_leader().into_iter().collect();
@@ -232,7 +232,7 @@ impl<'h> PartitionHealth<'h> {
     }
 
     /// Whether an eligible replica lacks committed records. A leader that runs has its log by definition.
-    pub fn is_incomplete(&self, id: BrokerId) -> bool {
+    pub(crate) fn is_incomplete(&self, id: BrokerId) -> bool {
         let history = self.entry.history;
         // Without a controller, the ISR stays as it was when the brokers ended.
         let is_at_rest = history.control.unanswered().is_some() && history.is_down_or_unknown(id);
@@ -242,19 +242,19 @@ impl<'h> PartitionHealth<'h> {
     }
 
     /// Returns the eligible replicas that have all committed records.
-    pub fn complete(&self) -> Brokers {
+    pub(crate) fn complete(&self) -> Brokers {
         let is_complete = |id: &BrokerId| !self.is_incomplete(*id) && self.state.replicas.contains(id);
         brokers_where(&self.eligible(), is_complete)
     }
 
     /// Returns the replicas outside the ISR, without those that a reassignment is adding.
-    pub fn behind(&self) -> Brokers {
+    pub(crate) fn behind(&self) -> Brokers {
         let origin = Assignment::of(self.state).origin();
         origin.into_iter().filter(|id| !self.state.isr.contains(id)).collect()
     }
 
     /// Returns the brokers among these that are down, or have lost the directory of the replica.
-    pub fn down(&self, among: &[BrokerId]) -> Brokers {
+    pub(crate) fn down(&self, among: &[BrokerId]) -> Brokers {
         let is_down =
             |id: &BrokerId| self.entry.history.is_up(*id) == Some(false) || self.entry.has_failed_directory(*id);
         brokers_where(among, is_down)
@@ -279,13 +279,13 @@ impl<'h> PartitionHealth<'h> {
         complete.iter().copied().chain(last).collect()
     }
 
-    pub fn running_complete_count(&self) -> usize {
+    pub(crate) fn running_complete_count(&self) -> usize {
         let complete = self.complete();
         complete.iter().filter(|id| self.entry.is_acceptable(**id)).count()
     }
 
     /// Returns the fewest brokers that have to stop, or to lose their disks, before committed records can be lost.
-    pub fn faults_to_loss(&self) -> usize {
+    pub(crate) fn faults_to_loss(&self) -> usize {
         let (state, complete) = (self.state, self.complete());
         let is_unsafe_candidate = |id: &BrokerId| {
             if self.eligible().contains(id) {
@@ -302,7 +302,7 @@ impl<'h> PartitionHealth<'h> {
     }
 
     /// Returns the part of a sentence that follows the name of the partition.
-    pub fn sentence(&self, condition: &Condition) -> String {
+    pub(crate) fn sentence(&self, condition: &Condition) -> String {
         let (state, history) = (self.state, self.entry.history);
         let since = || {
             let steps = &self.entry.partition.steps;

@@ -35,7 +35,7 @@ pub(super) struct OpenQuestions {
 
 impl OpenQuestions {
     /// Adds the ends of logs on which the cost of an election depends.
-    pub fn ends(&mut self, health: &PartitionHealth<'_>) {
+    pub(crate) fn ends(&mut self, health: &PartitionHealth<'_>) {
         let partition = health.entry.partition;
         let last_leader = partition.last_leader(partition.steps.len());
         let matters = |id: &BrokerId| !health.complete().contains(id) || last_leader.is_none_or(|leader| leader == *id);
@@ -51,7 +51,7 @@ impl OpenQuestions {
     }
 
     /// Adds the open questions of the past of a partition.
-    pub fn past(&mut self, entry: PartitionEntry<'_>, losses: &[Loss]) {
+    pub(crate) fn past(&mut self, entry: PartitionEntry<'_>, losses: &[Loss]) {
         let partition = entry.partition;
         self.lacks_min_isr |=
             !entry.history.log.is_whole && entry.settings().min_isr.is_none() && !partition.steps.is_empty();
@@ -72,7 +72,7 @@ impl OpenQuestions {
     }
 
     /// Returns the condition under which an answer without any loss holds.
-    pub fn reservation(&self) -> Option<String> {
+    pub(crate) fn reservation(&self) -> Option<String> {
         let open = self
             .open
             .iter()
@@ -91,7 +91,7 @@ impl OpenQuestions {
     }
 
     /// Returns the sentences. `has_quorum` is false if the files show that no controller is active.
-    pub fn finish(self, history: &History, has_quorum: bool) -> Vec<String> {
+    pub(crate) fn finish(self, history: &History, has_quorum: bool) -> Vec<String> {
         let mut sentences = of_files(history, has_quorum);
         let mut counts: BTreeMap<Question, usize> = BTreeMap::new();
         for ((question, ids), partitions) in &self.open {

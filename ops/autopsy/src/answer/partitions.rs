@@ -72,7 +72,7 @@ pub(super) struct Parts<'h> {
 
 impl<'h> Parts<'h> {
     /// Adds all parts of the answer for one partition.
-    pub fn add(&mut self, entry: PartitionEntry<'h>) -> (Verdict, PartitionEntry<'h>, Vec<Loss>) {
+    pub(crate) fn add(&mut self, entry: PartitionEntry<'h>) -> (Verdict, PartitionEntry<'h>, Vec<Loss>) {
         let (label, health) = (entry.label(), PartitionHealth::of(entry));
         let losses = health
             .as_ref()

@@ -54,7 +54,7 @@ impl Removed {
         removed
     }
 
-    pub fn headline(&self) -> Option<String> {
+    pub(crate) fn headline(&self) -> Option<String> {
         (!self.on_request.is_empty())
             .then(|| format!("Deleted by a command or a new setting: {}.", some(&self.on_request)))
     }

@@ -79,7 +79,7 @@ pub(crate) fn period<'h>(entry: PartitionEntry<'h>, losses: &[Loss]) -> &'h [Ste
 
 impl Story {
     /// Adds the events of a partition.
-    pub fn add(&mut self, entry: PartitionEntry<'_>, losses: &[Loss]) {
+    pub(crate) fn add(&mut self, entry: PartitionEntry<'_>, losses: &[Loss]) {
         losses.iter().for_each(|loss| self.add_loss(loss, &entry.label()));
         // The steps around an old loss can be gone. The latest ones have no part in it.
         let is_over = entry.partition.steps.last().is_some_and(Step::is_healthy);
@@ -142,13 +142,13 @@ impl Story {
     }
 
     /// Adds an event. For one of the cluster, `is_main` is false if partitions have trouble of their own.
-    pub fn add_event(&mut self, time: Time, event: String, is_main: bool) {
+    pub(crate) fn add_event(&mut self, time: Time, event: String, is_main: bool) {
         let line = self.lines.entry((time, event)).or_default();
         line.weight = if is_main { Importance::Harm } else { Importance::Detail };
     }
 
     /// Adds the events of brokers and controllers, and returns the most important lines in the order of time.
-    pub fn finish(mut self, history: &History) -> Vec<StoryLine> {
+    pub(crate) fn finish(mut self, history: &History) -> Vec<StoryLine> {
         if history.topics.is_empty() {
             self.periods = history
                 .brokers

@@ -48,7 +48,7 @@ pub(crate) struct Broker {
 }
 
 impl Broker {
-    pub fn new(state: BrokerState) -> Self {
+    pub(crate) fn new(state: BrokerState) -> Self {
         Self {
             state,
             epoch: -1,
@@ -59,11 +59,11 @@ impl Broker {
         }
     }
 
-    pub fn is_active(&self) -> bool {
+    pub(crate) fn is_active(&self) -> bool {
         self.state == BrokerState::Unfenced
     }
 
-    pub fn registration(&self) -> Registration {
+    pub(crate) fn registration(&self) -> Registration {
         Registration {
             epoch: BrokerEpoch::default(),
             state: self.state,
@@ -72,13 +72,13 @@ impl Broker {
     }
 
     /// Kafka: `DirectoryId.isOnline`.
-    pub fn has_online(&self, directory: DirectoryId) -> bool {
+    pub(crate) fn has_online(&self, directory: DirectoryId) -> bool {
         let is_registered = self.directories.is_empty() || self.directories.contains(&directory);
         directory != DirectoryId::LOST && (is_registered || !directory.is_real())
     }
 
     /// Returns the time and the way of its last stop.
-    pub fn last_stop(&self) -> Option<(Time, Stop)> {
+    pub(crate) fn last_stop(&self) -> Option<(Time, Stop)> {
         self.changes.iter().rev().find_map(|(time, change)| match change {
             Change::Down(stop) => Some((*time, *stop)),
             Change::Registered | Change::NewDisk | Change::Up | Change::DirectoryFailed => None,
@@ -86,17 +86,17 @@ impl Broker {
     }
 
     /// Returns the time at which it registered with a broker epoch.
-    pub fn registered(&self, epoch: i64) -> Option<Time> {
+    pub(crate) fn registered(&self, epoch: i64) -> Option<Time> {
         let found = self.registrations.iter().find(|(other, _)| *other == epoch);
         found.map(|(_, time)| *time)
     }
 
-    pub fn push(&mut self, time: Time, change: Change) {
+    pub(crate) fn push(&mut self, time: Time, change: Change) {
         push_latest(&mut self.changes, (time, change), CHANGES_MAX);
     }
 
     /// Applies a record of this broker. `has_led` is true if the record takes a leadership from it.
-    pub fn apply(&mut self, time: Time, record: &Record, has_led: bool) {
+    pub(crate) fn apply(&mut self, time: Time, record: &Record, has_led: bool) {
         let was_active = self.is_active();
         match record {
             Record::Register(register) => self.register(time, register),

@@ -51,23 +51,23 @@ impl History {
 
 impl PartitionEntry<'_> {
     /// Whether a file has the current settings of the topic.
-    pub fn are_settings_seen(&self) -> bool {
+    pub(crate) fn are_settings_seen(&self) -> bool {
         self.history.has_current_settings() || self.topic.has_shown_settings
     }
 
     /// Returns the change of the topic's retention after which its start offset has last risen.
-    pub fn retention_before_trim(&self) -> Option<&RetentionChange> {
+    pub(crate) fn retention_before_trim(&self) -> Option<&RetentionChange> {
         let trimmed_at = self.partition.start.time()?;
         self.topic.retention.as_ref().filter(|change| change.time <= trimmed_at)
     }
 
     /// Whether a command or a changed setting has last raised its start offset.
-    pub fn is_trimmed_on_request(&self) -> bool {
+    pub(crate) fn is_trimmed_on_request(&self) -> bool {
         matches!(self.partition.start.get(), Some((_, (_, Trim::Command)))) || self.retention_before_trim().is_some()
     }
 
     /// Whether the controller elects a replica that is not in sync. `None` if the files leave both open.
-    pub fn elects_uncleanly(&self) -> Option<bool> {
+    pub(crate) fn elects_uncleanly(&self) -> Option<bool> {
         let (history, topic) = (self.history, self.topic);
         let rules = history.rules();
         if rules.control_plane == ControlPlane::Kraft && !rules.features.unclean_setting.is_on() {
@@ -92,7 +92,7 @@ impl PartitionEntry<'_> {
     }
 
     /// Whether a file shows the setting as on, and that is not just the value of a broker in a table.
-    pub fn is_unclean_shown(&self) -> bool {
+    pub(crate) fn is_unclean_shown(&self) -> bool {
         let history = self.history;
         let mut nodes = history.processes.keys();
         let may_be_of_broker =
@@ -102,7 +102,7 @@ impl PartitionEntry<'_> {
     }
 
     /// Whether the files show that neither the topic nor the cluster overrides the configuration files of the controllers.
-    pub fn is_unclean_left_to_controllers(&self) -> bool {
+    pub(crate) fn is_unclean_left_to_controllers(&self) -> bool {
         self.history.has_current_settings() && self.topic.settings.or(self.history.defaults).unclean.is_none()
     }
 }

@@ -56,18 +56,18 @@ pub(crate) struct OlderLog {
 }
 
 impl ControlPlane {
-    pub fn voters(&self) -> Option<&Brokers> {
+    pub(crate) fn voters(&self) -> Option<&Brokers> {
         let logged = self.logged_voters.get().map(|(_, voters)| voters);
         let all = [self.listed_voters.as_ref(), logged, self.stored_voters.as_ref()];
         all.into_iter().flatten().find(|voters| !voters.is_empty())
     }
 
-    pub fn is_lagging(&self, id: BrokerId) -> bool {
+    pub(crate) fn is_lagging(&self, id: BrokerId) -> bool {
         self.status.as_ref().is_some_and(|status| status.lagging.contains(&id))
     }
 
     /// Returns the timeout of a tool, unless another output shows that the nodes answer.
-    pub fn unanswered(&self) -> Option<Silence> {
+    pub(crate) fn unanswered(&self) -> Option<Silence> {
         self.silence.filter(|silence| match silence {
             Silence::Cluster => self.status.is_none() && !self.has_table,
             Silence::Controller => self.status.is_none(),

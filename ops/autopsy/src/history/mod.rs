@@ -109,7 +109,7 @@ pub(crate) struct Settings {
 
 impl Settings {
     /// Sets or deletes a setting. Ignores those without effect on an answer.
-    pub fn set(&mut self, name: &str, value: Option<&str>) {
+    pub(crate) fn set(&mut self, name: &str, value: Option<&str>) {
         match name {
             MIN_ISR => self.min_isr = value.and_then(|value| value.trim().parse().ok()),
             UNCLEAN => self.unclean = value.map(|value| value.trim().eq_ignore_ascii_case("true")),
@@ -118,7 +118,7 @@ impl Settings {
         }
     }
 
-    pub fn or(self, other: Self) -> Self {
+    pub(crate) fn or(self, other: Self) -> Self {
         Self {
             min_isr: self.min_isr.or(other.min_isr),
             unclean: self.unclean.or(other.unclean),
@@ -151,7 +151,7 @@ pub(crate) struct Topic {
 
 impl Topic {
     /// Hands a setting to the table of what is not modelled. `None` deletes it.
-    pub fn classify(&mut self, name: &str, value: Option<&str>) {
+    pub(crate) fn classify(&mut self, name: &str, value: Option<&str>) {
         self.was_compacted |= name == "cleanup.policy" && value.is_some_and(|value| value.contains("compact"));
         self.not_modelled.remove(name);
         let gap = value.and_then(|value| coverage::gap(Owner::Topic, name, value).or_else(|| tier_gap(name, value)));
@@ -179,7 +179,7 @@ pub(crate) struct PartitionEntry<'h> {
 
 impl History {
     /// Returns the time at which the files end.
-    pub fn end(&self) -> Time {
+    pub(crate) fn end(&self) -> Time {
         self.log.last.max(self.last_line)
     }
 
@@ -313,21 +313,21 @@ impl History {
 
 impl PartitionEntry<'_> {
     /// Returns the name of the topic for an answer.
-    pub fn topic_label(&self) -> String {
+    pub(crate) fn topic_label(&self) -> String {
         self.history.label(self.topic_name)
     }
 
     /// Returns the name of the partition for an answer.
-    pub fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         format!("{}-{}", self.topic_label(), self.index)
     }
 
     /// Whether only Kafka's coordinators write to the topic.
-    pub fn is_internal(&self) -> bool {
+    pub(crate) fn is_internal(&self) -> bool {
         INTERNAL_TOPICS.contains(&self.topic_name)
     }
 
-    pub fn settings(&self) -> Settings {
+    pub(crate) fn settings(&self) -> Settings {
         // Of the values in configuration files, the leader's decides about writes, and the controller's about elections.
         let leader = self.partition.last_leader(self.partition.steps.len());
         let of_leader = leader.and_then(|id| self.history.processes.get(&id)?.min_isr.get());
@@ -344,13 +344,13 @@ impl PartitionEntry<'_> {
     }
 
     /// Returns `min.insync.replicas`, capped as Kafka's `getTopicEffectiveMinIsr` does.
-    pub fn min_isr(&self) -> usize {
+    pub(crate) fn min_isr(&self) -> usize {
         let first = self.topic.partitions.get(&0).unwrap_or(self.partition);
         let copies = first.state().map_or(usize::MAX, |state| state.replicas.len());
         self.settings().min_isr.unwrap_or(1).min(copies)
     }
 
-    pub fn unclean(&self) -> UncleanElection {
+    pub(crate) fn unclean(&self) -> UncleanElection {
         match self.settings().unclean {
             Some(true) => UncleanElection::Allowed,
             Some(false) | None => UncleanElection::Refused,
@@ -358,7 +358,7 @@ impl PartitionEntry<'_> {
     }
 
     /// Whether the broker of a replica can become the leader. Kafka: `ReplicationControlManager.LeaderAcceptor`.
-    pub fn is_acceptable(&self, id: BrokerId) -> bool {
+    pub(crate) fn is_acceptable(&self, id: BrokerId) -> bool {
         match self.history.is_up(id) {
             Some(is_up) => is_up && !self.has_failed_directory(id),
             // Without any record of the broker, an ISR with a leader shows that it runs.
@@ -367,7 +367,7 @@ impl PartitionEntry<'_> {
     }
 
     /// Whether a replica is in a directory that its broker has not online.
-    pub fn has_failed_directory(&self, id: BrokerId) -> bool {
+    pub(crate) fn has_failed_directory(&self, id: BrokerId) -> bool {
         if self.partition.passed_over.contains(&id) {
             return true;
         }
@@ -378,7 +378,7 @@ impl PartitionEntry<'_> {
     }
 
     /// Calls `ask` with the context of a decision for a state of this partition, and the brokers as they are now.
-    pub fn with_decision_context<T>(&self, state: &PartitionState, ask: impl FnOnce(DecisionContext<'_>) -> T) -> T {
+    fn with_decision_context<T>(&self, state: &PartitionState, ask: impl FnOnce(DecisionContext<'_>) -> T) -> T {
         ask(DecisionContext {
             state,
             rules: &self.history.release.rules(),
@@ -390,7 +390,7 @@ impl PartitionEntry<'_> {
     }
 
     /// Returns the state to which an input would lead now.
-    pub fn after(&self, input: &Input) -> Option<PartitionState> {
+    pub(crate) fn after(&self, input: &Input) -> Option<PartitionState> {
         let decided = self.with_decision_context(self.partition.state()?, |context| context.decide(input));
         decided.map(|(state, _)| state)
     }

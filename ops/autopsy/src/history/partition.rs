@@ -67,7 +67,7 @@ pub(crate) struct Seen {
 }
 
 impl Seen {
-    pub const ALL: Self = Self {
+    const ALL: Self = Self {
         replicas: true,
         isr: true,
         elr: true,
@@ -93,7 +93,7 @@ pub(crate) struct Step {
 }
 
 impl Step {
-    pub fn new(time: Time, state: PartitionState, epochs: Epochs, reason: Reason) -> Self {
+    pub(crate) fn new(time: Time, state: PartitionState, epochs: Epochs, reason: Reason) -> Self {
         Self {
             time,
             record: None,
@@ -108,7 +108,7 @@ impl Step {
     }
 
     /// Whether the partition has a leader, all replicas in sync, and no reassignment.
-    pub fn is_healthy(&self) -> bool {
+    pub(crate) fn is_healthy(&self) -> bool {
         let state = &self.state;
         state.leader.is_some() && state.isr.len() >= state.replicas.len() && !Assignment::of(state).is_moving()
     }
@@ -170,59 +170,59 @@ impl Partition {
     /// Findings that are kept of each partition.
     const FINDINGS_MAX: usize = 4;
 
-    pub fn state(&self) -> Option<&PartitionState> {
+    pub(crate) fn state(&self) -> Option<&PartitionState> {
         self.steps.last().map(|step| &step.state)
     }
 
-    pub fn stored_logs(&self) -> impl Iterator<Item = &StoredLog> {
+    pub(crate) fn stored_logs(&self) -> impl Iterator<Item = &StoredLog> {
         self.replicas.values().filter_map(|replica| replica.stored.as_ref())
     }
 
     /// Returns the segments of a replica, if they were verified.
-    pub fn stored_log(&self, id: BrokerId) -> Option<&StoredLog> {
+    pub(crate) fn stored_log(&self, id: BrokerId) -> Option<&StoredLog> {
         self.replicas.get(&id)?.stored.as_ref()
     }
 
-    pub fn directory(&self, id: BrokerId) -> Option<DirectoryId> {
+    pub(crate) fn directory(&self, id: BrokerId) -> Option<DirectoryId> {
         let at = self.state()?.replicas.iter().position(|other| *other == id)?;
         self.directories.get(at).copied()
     }
 
-    pub fn lack(&self, id: BrokerId) -> Option<EmptyLogCause> {
+    pub(crate) fn lack(&self, id: BrokerId) -> Option<EmptyLogCause> {
         self.lacking.get(&id).copied()
     }
 
-    pub fn mark(&mut self, id: BrokerId, lack: EmptyLogCause) {
+    pub(crate) fn mark(&mut self, id: BrokerId, lack: EmptyLogCause) {
         self.lacking.entry(id).or_insert(lack);
     }
 
-    pub fn find(&mut self, finding: Finding) {
+    pub(crate) fn find(&mut self, finding: Finding) {
         bounded::push_latest(&mut self.findings, finding, Self::FINDINGS_MAX);
     }
 
     /// Returns the step in which a leader epoch began, if the step before it is there, too.
-    pub fn election(&self, epoch: u32) -> Option<usize> {
+    pub(crate) fn election(&self, epoch: u32) -> Option<usize> {
         let at = self.steps.iter().position(|step| step.epochs.leader == epoch)?;
         (at > 0 && self.steps[at].reason != Reason::First || self.steps[at].doubt.is_some()).then_some(at)
     }
 
     /// Returns the last step with a leader among the first `count` steps.
-    pub fn last_led(&self, count: usize) -> Option<usize> {
+    pub(crate) fn last_led(&self, count: usize) -> Option<usize> {
         self.steps[..count].iter().rposition(|step| step.state.leader.is_some())
     }
 
     /// Returns the leader in the step that [`Self::last_led`] finds.
-    pub fn last_leader(&self, count: usize) -> Option<BrokerId> {
+    pub(crate) fn last_leader(&self, count: usize) -> Option<BrokerId> {
         self.steps[self.last_led(count)?].state.leader
     }
 
     /// Returns the step after the one that [`Self::last_led`] finds.
-    pub fn after_last_led(&self, count: usize) -> Option<&Step> {
+    pub(crate) fn after_last_led(&self, count: usize) -> Option<&Step> {
         self.steps.get(self.last_led(count)? + 1)
     }
 
     /// Returns the time at which a part of the steps ends. A part with the latest step has not ended.
-    pub fn end_of(&self, part: &[Step]) -> Time {
+    pub(crate) fn end_of(&self, part: &[Step]) -> Time {
         match (part.last(), self.steps.last()) {
             (Some(last), Some(latest)) if !std::ptr::eq(last, latest) => last.time,
             _ => Time(i64::MAX),
@@ -230,7 +230,7 @@ impl Partition {
     }
 
     /// Returns the time at which a broker last left the ISR, in the first `count` steps.
-    pub fn left_isr(&self, id: BrokerId, count: usize) -> Option<Time> {
+    pub(crate) fn left_isr(&self, id: BrokerId, count: usize) -> Option<Time> {
         let last = self.steps[..count]
             .iter()
             .rposition(|step| step.state.isr.contains(&id))?;
@@ -239,7 +239,7 @@ impl Partition {
     }
 
     /// Appends a state. Tracks the replicas that lack records, and doubts their election.
-    pub fn push(&mut self, mut step: Step) {
+    pub(crate) fn push(&mut self, mut step: Step) {
         let after = &step.state;
         let before = self.state().cloned().unwrap_or_else(empty_state);
         let elected = after.leader.filter(|_| after.leader != before.leader);

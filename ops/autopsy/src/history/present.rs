@@ -29,7 +29,7 @@ pub(crate) enum Activity<'h> {
 }
 
 impl Activity<'_> {
-    pub fn is_down(self) -> bool {
+    pub(crate) fn is_down(self) -> bool {
         !matches!(self, Self::Running | Self::CutOff)
     }
 }
@@ -228,7 +228,7 @@ impl History {
 
 impl<'h> PartitionEntry<'h> {
     /// Returns the state at the end of the files. The last state in the files is only that of its time, unless this holds it.
-    pub fn state_now(&self) -> Fact<&'h PartitionState> {
+    pub(crate) fn state_now(&self) -> Fact<&'h PartitionState> {
         let (partition, history) = (self.partition, self.history);
         let Some(last) = partition.steps.last() else {
             return Fact::Unknown;
@@ -245,13 +245,13 @@ impl<'h> PartitionEntry<'h> {
     }
 
     /// Whether a replica is on a new disk, and nothing suggests that this disk has records.
-    pub fn has_empty_disk(&self, id: BrokerId) -> bool {
+    pub(crate) fn has_empty_disk(&self, id: BrokerId) -> bool {
         let end = self.partition.replicas.get(&id).and_then(|replica| replica.data_end);
         self.partition.lack(id) == Some(EmptyLogCause::NewDisk) && end <= Some(0) && !self.history.has_foreign_disk(id)
     }
 
     /// Whether a disk has records of a topic that the table of a cluster with ZooKeeper lacks. A table without settings may be filtered.
-    pub fn is_unlisted(&self) -> bool {
+    pub(crate) fn is_unlisted(&self) -> bool {
         let mut replicas = self.partition.replicas.values();
         self.history.control.has_zookeeper
             && replicas.any(|replica| replica.data_end > Some(0))
@@ -260,7 +260,7 @@ impl<'h> PartitionEntry<'h> {
     }
 
     /// Whether nothing in the files says that the leader, or the quorum that would replace it, has ended.
-    pub fn seems_served(&self) -> bool {
+    pub(crate) fn seems_served(&self) -> bool {
         let history = self.history;
         let is_down = |id: &BrokerId| history.is_down(*id);
         let leader = self.partition.state().and_then(|state| state.leader);
@@ -273,7 +273,7 @@ impl<'h> PartitionEntry<'h> {
     }
 
     /// Whether the files have the `state-change.log` of each replica, so that no election can be missing.
-    pub fn has_all_roles(&self) -> bool {
+    pub(crate) fn has_all_roles(&self) -> bool {
         let has_all = |state: &PartitionState| state.replicas.iter().all(|id| self.history.has_state_changes(*id));
         let last = self.partition.steps.last();
         self.partition.source != Source::Fragment && last.is_some_and(|last| last.seen.replicas && has_all(&last.state))

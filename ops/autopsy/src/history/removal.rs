@@ -41,27 +41,27 @@ pub(crate) struct RetentionChange {
 }
 
 impl RetentionChange {
-    pub fn is_about(name: &str) -> bool {
+    pub(crate) fn is_about(name: &str) -> bool {
         ["retention.ms", "retention.bytes", "cleanup.policy"].contains(&name)
     }
 }
 
 impl Removals {
-    pub fn add_stray(&mut self, key: (String, u32, BrokerId), stray: Stray) {
+    pub(crate) fn add_stray(&mut self, key: (String, u32, BrokerId), stray: Stray) {
         if stray.end > 0 && self.strays.len() < STRAYS_MAX {
             let known = self.strays.entry(key).or_insert(stray);
             known.end = known.end.max(stray.end);
         }
     }
 
-    pub fn add_deleted(&mut self, id: TopicId) {
+    pub(crate) fn add_deleted(&mut self, id: TopicId) {
         if self.deleted_ids.len() < DELETED_MAX {
             self.deleted_ids.insert(id);
         }
     }
 
     /// Whether a topic may have been deleted in the metadata log.
-    pub fn may_be_deleted(&self, id: TopicId) -> bool {
+    pub(crate) fn may_be_deleted(&self, id: TopicId) -> bool {
         self.deleted_ids.contains(&id) || self.deleted_ids.len() >= DELETED_MAX
     }
 }

@@ -39,7 +39,7 @@ pub(super) struct Context {
 }
 
 impl Context {
-    pub fn at(time: Time) -> Self {
+    pub(crate) fn at(time: Time) -> Self {
         Self {
             time,
             ..Self::default()

@@ -29,7 +29,7 @@ pub(super) struct Candidate {
 
 impl Candidate {
     /// Returns the offsets that it lacks, and that one of these logs has. It must be among them.
-    pub fn lacks(&self, logs: &[&Self]) -> Vec<Range<u64>> {
+    fn lacks(&self, logs: &[&Self]) -> Vec<Range<u64>> {
         let all = || logs.iter().flat_map(|log| &log.runs);
         // A later leader epoch has replaced all older records from its first offset on.
         let replaced_from = |epoch: u32| {
@@ -52,12 +52,12 @@ impl Comparison {
     }
 
     /// Returns the offsets that a replica lacks, and that another one has.
-    pub fn lacks(&self, id: BrokerId) -> &[Range<u64>] {
+    pub(crate) fn lacks(&self, id: BrokerId) -> &[Range<u64>] {
         self.lacks.get(&id).map_or(&[], Vec::as_slice)
     }
 
     /// Returns the replicas whose election loses the fewest records. They lack the same ones, so these can be saved.
-    pub fn best(&self) -> Brokers {
+    pub(crate) fn best(&self) -> Brokers {
         let count = |id: &BrokerId| -> u64 { self.lacks(*id).iter().map(|range| range.end - range.start).sum() };
         let fewest = self.lacks.keys().copied().min_by_key(count).map(|id| self.lacks(id));
         let replicas = self.lacks.keys().copied();

@@ -53,7 +53,7 @@ pub enum Cause {
 
 impl Cause {
     /// Returns the name of the defect of Kafka, if it is one.
-    pub fn defect(self) -> Option<&'static str> {
+    pub(crate) fn defect(self) -> Option<&'static str> {
         match self {
             Self::MovedElr => Some(MOVED_ELR.name),
             Self::MovedDirectory => Some(MOVED_DIRECTORY.name),
@@ -124,7 +124,7 @@ impl<'h> Logs<'h> {
     }
 
     /// Returns the current end of the log of a replica, if a file bears on it.
-    pub fn end(&self, id: BrokerId) -> Option<LogEnd> {
+    pub(crate) fn end(&self, id: BrokerId) -> Option<LogEnd> {
         if self.entry.has_empty_disk(id) && self.entry.history.is_up(id) != Some(true) {
             return Some(LogEnd::exact(0));
         }
@@ -147,7 +147,7 @@ impl<'h> Logs<'h> {
     }
 
     /// Whether another leader may have replaced the end of a log, from an offset that the files do not show.
-    pub fn may_be_replaced(&self, id: BrokerId) -> bool {
+    pub(crate) fn may_be_replaced(&self, id: BrokerId) -> bool {
         let partition = self.entry.partition;
         let is_eligible = |state: &PartitionState| state.isr.contains(&id) || state.elr.contains(&id);
         let Some(walk) = self
@@ -182,7 +182,7 @@ impl<'h> Logs<'h> {
     /// # Errors
     /// Returns the replicas whose logs the files do not have, or the damaged ones if the choice depends on where a start cuts them,
     /// or if a dump hides what follows the damage, or which bytes a repair has to remove.
-    pub fn compare(&self, replicas: &[BrokerId]) -> Result<Comparison, Brokers> {
+    pub(crate) fn compare(&self, replicas: &[BrokerId]) -> Result<Comparison, Brokers> {
         let comparison = self.compare_after(replicas, Validation::Full)?;
         let best_if_uncut = self.compare_after(replicas, Validation::Skipped)?.best();
         let is_readable = |id: &BrokerId| {
@@ -211,24 +211,24 @@ impl<'h> Logs<'h> {
     }
 
     /// Returns the offset of the first damaged batch of a replica.
-    pub fn first_damage(&self, id: BrokerId) -> Option<(u64, Damage)> {
+    pub(crate) fn first_damage(&self, id: BrokerId) -> Option<(u64, Damage)> {
         kept_log(self.entry, id)?.first_damage
     }
 
     /// Returns the offset of a damaged batch that a replica keeps. The copy of a log in use can end inside a batch, which is none.
-    pub fn served_damage(&self, id: BrokerId) -> Option<u64> {
+    pub(crate) fn served_damage(&self, id: BrokerId) -> Option<u64> {
         let log = kept_log(self.entry, id)?;
         let flaw = log.flaws.values().flatten().next()?;
         (flaw.offset < log.end || matches!(flaw.damage, Damage::Checksum | Damage::Header)).then_some(flaw.offset)
     }
 
     /// Returns the ends of all replicas.
-    pub fn ends(&self) -> impl Iterator<Item = (BrokerId, LogEnd)> + '_ {
+    pub(crate) fn ends(&self) -> impl Iterator<Item = (BrokerId, LogEnd)> + '_ {
         self.walks.keys().filter_map(|id| Some((*id, self.end(*id)?)))
     }
 
     /// Returns the last leader, if no later election can be missing from the files.
-    pub fn last_leader(&self) -> Option<BrokerId> {
+    pub(crate) fn last_leader(&self) -> Option<BrokerId> {
         let (partition, state) = (self.entry.partition, self.entry.state_now().known()?);
         let at = partition.last_led(partition.steps.len());
         let is_last =
@@ -238,7 +238,7 @@ impl<'h> Logs<'h> {
     }
 
     /// Returns the end of all records of the partition, which is that of the log of the last leader before any damage.
-    pub fn longest(&self) -> LogEnd {
+    pub(crate) fn longest(&self) -> LogEnd {
         let before_damage = |id: &BrokerId| self.walks.get(id)?.end_before_deficit().or(self.last_end(*id));
         let ends = self.walks.iter().filter_map(|(id, walk)| {
             if self.may_be_replaced(*id) {
@@ -254,7 +254,7 @@ impl<'h> Logs<'h> {
     }
 
     /// Returns the first exact end of a replica at or after a time.
-    pub fn end_after(&self, id: BrokerId, time: Time) -> Option<u64> {
+    pub(crate) fn end_after(&self, id: BrokerId, time: Time) -> Option<u64> {
         let walk = self.walks.get(&id)?;
         let later = walk.ends.iter().find(|(at, _)| *at >= time).map(|(_, end)| *end);
         let cut = walk
@@ -267,7 +267,7 @@ impl<'h> Logs<'h> {
     }
 
     /// Whether the disk of a replica has lost records that it has not fetched again.
-    pub fn has_shrunk(&self, id: BrokerId) -> bool {
+    pub(crate) fn has_shrunk(&self, id: BrokerId) -> bool {
         self.walks.get(&id).is_some_and(ReplicaHistory::has_deficit) || self.is_outgrown(id)
     }
 
@@ -300,7 +300,7 @@ impl<'h> Logs<'h> {
     }
 
     /// Returns the losses in the order of their elections.
-    pub fn losses(&self) -> Vec<Loss> {
+    pub(crate) fn losses(&self) -> Vec<Loss> {
         let mut found: BTreeMap<(Option<u32>, u64), Loss> = BTreeMap::new();
         for (id, walk) in &self.walks {
             for cut in &walk.cuts {
@@ -605,13 +605,13 @@ impl<'h> Logs<'h> {
 
 impl Loss {
     /// Returns the defect of Kafka that the files prove. Only `server.log` tells a swap of directories from a power loss.
-    pub fn proven_defect(&self) -> Option<&'static str> {
+    pub(crate) fn proven_defect(&self) -> Option<&'static str> {
         let is_guess = self.cause == Cause::MovedDirectory && self.disk != Some(DropCause::Swap);
         self.cause.defect().filter(|_| !is_guess)
     }
 
     /// Whether the disk of the leader has lost the records.
-    pub fn is_of_disk(&self) -> bool {
+    pub(crate) fn is_of_disk(&self) -> bool {
         self.disk.is_some()
     }
 

@@ -19,7 +19,7 @@ pub(crate) struct LogEnd {
 }
 
 impl LogEnd {
-    pub fn exact(offset: u64) -> Self {
+    pub(crate) fn exact(offset: u64) -> Self {
         Self { offset, is_exact: true }
     }
 }
@@ -372,7 +372,7 @@ impl ReplicaHistory {
     }
 
     /// Returns the end that the log had before its disk lost records.
-    pub fn end_before_deficit(&self) -> Option<LogEnd> {
+    pub(crate) fn end_before_deficit(&self) -> Option<LogEnd> {
         self.deficit.map(|cut| LogEnd {
             offset: cut.before.end,
             is_exact: cut.before.is_final,
@@ -380,7 +380,7 @@ impl ReplicaHistory {
     }
 
     /// Whether its disk has lost records that it has not fetched again.
-    pub fn has_deficit(&self) -> bool {
+    pub(crate) fn has_deficit(&self) -> bool {
         self.deficit.is_some()
     }
 }
@@ -393,7 +393,7 @@ impl Term {
     }
 
     /// Whether the log had exactly this end when the term was over.
-    pub fn is_exact(&self) -> bool {
+    pub(crate) fn is_exact(&self) -> bool {
         self.is_final || self.until.is_some() && self.exact_at.is_some()
     }
 }

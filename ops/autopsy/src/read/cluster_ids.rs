@@ -10,7 +10,7 @@ use super::error::Error;
 pub(super) struct ClusterIds(BTreeMap<PathBuf, String>);
 
 impl ClusterIds {
-    pub fn observe(&mut self, id: &str, path: &Path) {
+    pub(crate) fn observe(&mut self, id: &str, path: &Path) {
         // One log can be from a host that was formatted again. Its last id counts.
         self.0.remove(path);
         if id.len() == 22 {
@@ -19,12 +19,12 @@ impl ClusterIds {
     }
 
     /// Returns the files that have an id.
-    pub fn paths(&self) -> impl Iterator<Item = &Path> {
+    pub(crate) fn paths(&self) -> impl Iterator<Item = &Path> {
         self.0.keys().map(PathBuf::as_path)
     }
 
     /// Refuses files with different ids. `is_exempt` is true for those of a node that cannot start, perhaps for this reason.
-    pub fn check(&self, is_exempt: impl Fn(&Path) -> bool) -> Result<(), Error> {
+    pub(crate) fn check(&self, is_exempt: impl Fn(&Path) -> bool) -> Result<(), Error> {
         let mut all = self.0.iter().filter(|(path, _)| !is_exempt(path));
         let Some((one, id)) = all.next() else { return Ok(()) };
         match all.find(|(_, other)| *other != id) {

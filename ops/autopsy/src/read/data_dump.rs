@@ -26,7 +26,7 @@ pub(super) struct DumpedLog {
 
 impl DumpedLog {
     /// Returns the batches, if the dump has all that a comparison needs.
-    pub fn stored(&self) -> Option<StoredLog> {
+    pub(crate) fn stored(&self) -> Option<StoredLog> {
         (!self.is_filtered).then(|| self.log.clone())
     }
 

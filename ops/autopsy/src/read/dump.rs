@@ -57,7 +57,7 @@ pub(super) struct Batches {
 }
 
 impl Batches {
-    pub fn open(path: &Path, wanted: Part, first: Part) -> io::Result<Self> {
+    pub(crate) fn open(path: &Path, wanted: Part, first: Part) -> io::Result<Self> {
         Ok(Self {
             lines: Lines::open(path)?,
             wanted,
@@ -69,7 +69,7 @@ impl Batches {
         })
     }
 
-    pub fn next(&mut self) -> Result<Batch, EndOfBatches> {
+    pub(crate) fn next(&mut self) -> Result<Batch, EndOfBatches> {
         loop {
             let line = match self.lines.next() {
                 Ok(Some(line)) => String::from_utf8_lossy(line).into_owned(),

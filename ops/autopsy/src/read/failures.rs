@@ -21,7 +21,7 @@ pub(super) struct Errors {
 
 impl Errors {
     /// Moves a process to the phase that a line about its start, its end or an error shows.
-    pub fn follow(&mut self, said: LogEvent<'_>, at: LogTime, process: &mut Process) {
+    pub(crate) fn follow(&mut self, said: LogEvent<'_>, at: LogTime, process: &mut Process) {
         let is_at_start = match process.phase.get() {
             Some((_, Phase::Serving)) => false,
             Some((_, Phase::Failed(failure))) => failure.is_at_start,

@@ -106,7 +106,7 @@ pub(crate) struct Lines {
 }
 
 impl Lines {
-    pub fn open(path: &Path) -> io::Result<Self> {
+    pub(crate) fn open(path: &Path) -> io::Result<Self> {
         let mut reader = open(path)?;
         if is_utf16(reader.fill_buf()?) {
             reader = Box::new(Cursor::new(text(path)?));
@@ -116,7 +116,7 @@ impl Lines {
     }
 
     /// Returns the next line with its line end. A last line without one may be cut.
-    pub fn next(&mut self) -> io::Result<Option<&[u8]>> {
+    pub(crate) fn next(&mut self) -> io::Result<Option<&[u8]>> {
         self.line.clear();
         let read = (&mut self.reader)
             .take(LINE_BYTES_MAX)

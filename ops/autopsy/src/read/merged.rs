@@ -31,7 +31,7 @@ pub(super) struct Writers {
 
 impl Writers {
     /// Reads a file whose first lines are not those of a plain log of one process.
-    pub fn learn(path: &Path, head: &str) -> io::Result<Self> {
+    pub(crate) fn learn(path: &Path, head: &str) -> io::Result<Self> {
         let ids: BTreeSet<BrokerId> = head.lines().filter_map(log_event::writer).collect();
         let is_plain = |line: &str| Timestamp::find(line).is_none_or(|stamp| stamp.at <= 1) && !line.contains(")\",");
         if ids.len() <= 1 && head.lines().take(SAMPLES_MAX).all(is_plain) {

@@ -18,7 +18,7 @@ pub(super) struct FileOwners(BTreeMap<PathBuf, BTreeSet<BrokerId>>);
 
 impl FileOwners {
     /// Takes note of a file that has the id of its process.
-    pub fn observe(&mut self, path: &Path, id: BrokerId) {
+    pub(crate) fn observe(&mut self, path: &Path, id: BrokerId) {
         let path = &files::shown(path);
         if !self.0.get(path).is_some_and(|ids| ids.contains(&id)) {
             for ancestor in path.ancestors() {

@@ -100,7 +100,7 @@ pub(crate) struct Batches<R> {
 }
 
 impl<R: Read> Batches<R> {
-    pub fn new(reader: R) -> Self {
+    pub(crate) fn new(reader: R) -> Self {
         Self {
             reader,
             position: 0,
@@ -109,7 +109,7 @@ impl<R: Read> Batches<R> {
     }
 
     /// Returns the next batch. A batch that ends at or before offset `from` is returned without its records.
-    pub fn next(&mut self, from: i64) -> Result<Batch, EndOfBatches> {
+    pub(crate) fn next(&mut self, from: i64) -> Result<Batch, EndOfBatches> {
         loop {
             let (header, bytes) = self.next_encoded()?;
             let mut batch = Batch {

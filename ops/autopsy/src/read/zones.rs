@@ -36,7 +36,7 @@ pub(super) struct Zones {
 pub(super) struct ZoneOffsets(pub Vec<i64>, pub Vec<bool>);
 
 impl Zones {
-    pub fn vote(&mut self, line: LogTime, reference: Reference) {
+    pub(crate) fn vote(&mut self, line: LogTime, reference: Reference) {
         let (other, time) = match reference {
             Reference::Utc(time) => (None, time),
             Reference::Line(other) => (Some(other.file), other.time),
@@ -49,7 +49,7 @@ impl Zones {
     }
 
     /// Spreads the zones from the files that are tied to UTC. A file without such a tie keeps its times.
-    pub fn shifts(&self) -> ZoneOffsets {
+    pub(crate) fn shifts(&self) -> ZoneOffsets {
         let mut shifts: Vec<Option<i64>> = self.is_utc.iter().map(|is_utc| is_utc.then_some(0)).collect();
         while self.spread(&mut shifts) {}
         let is_proven = shifts.iter().map(Option::is_some).collect();

@@ -27,7 +27,7 @@ pub enum Layer {
 
 impl Layer {
     /// The layers of a picture without a lesson.
-    pub const USUAL: &[Self] = &[Self::Isr, Self::Elr, Self::Watermark, Self::Bars, Self::Flush];
+    const USUAL: &[Self] = &[Self::Isr, Self::Elr, Self::Watermark, Self::Bars, Self::Flush];
 }
 
 /// The range of the strip of time.

@@ -54,7 +54,7 @@ pub struct Directory {
 }
 
 impl Disks {
-    pub fn directory(&self, index: DirectoryIndex) -> Directory {
+    pub(crate) fn directory(&self, index: DirectoryIndex) -> Directory {
         self.directories.get(&index).copied().unwrap_or_default()
     }
 

@@ -90,7 +90,7 @@ impl Finding {
     }
 
     /// Returns it as an answer lists it.
-    pub fn outcome(&self) -> Outcome {
+    pub(crate) fn outcome(&self) -> Outcome {
         let mut cause = self.allowed().unwrap_or_else(|| Cause::of_known(self.known));
         if let Cause::Allowed { risk, .. } = &mut cause {
             *risk = self.known.filter(|known| known.kind != KnownKind::Defect);

@@ -29,7 +29,7 @@ pub enum Aspect {
 }
 
 impl Aspect {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Registration => "registration",
             Self::PartitionState => "state at the controller",

@@ -49,7 +49,7 @@ use driver::Driver;
 pub use known::Cause;
 use mapping::{Mapping, Memory};
 use model::Model;
-pub use seeds::ways_to_rare_states;
+pub(crate) use seeds::ways_to_rare_states;
 use sharing::OneCheckpoint;
 
 /// The sizes in a batch of the harness: its header, its first record, and each further one.

@@ -14,7 +14,7 @@ use crate::run::Run;
 
 impl Run<'_> {
     /// Returns the cost of a step, or `None` if it is not possible now. It does not consider the budget.
-    pub fn cost(&self, action: &Action) -> Option<Cost> {
+    pub(crate) fn cost(&self, action: &Action) -> Option<Cost> {
         let cluster = self.cluster();
         let broker = |id: &BrokerId| cluster.brokers.get(id);
         let can_run = |id: &BrokerId| broker(id).is_some_and(|own| own.is_up() && !own.is_paused);
@@ -82,7 +82,7 @@ impl Run<'_> {
     }
 
     /// Returns the messages and timers that can arrive or fire now without a fault, the oldest first, and the brokers' next metadata.
-    pub fn deliveries(&self) -> Vec<Action> {
+    pub(crate) fn deliveries(&self) -> Vec<Action> {
         let cluster = self.cluster();
         let metadata = cluster.brokers.keys().map(|id| Action::Metadata(*id, Batches::All));
         let calls = cluster.calls.values().filter_map(Call::next_step);
@@ -92,7 +92,7 @@ impl Run<'_> {
     }
 
     /// Returns the steps without a fault that end one, or that follow from one when enough time passes.
-    pub fn recoveries(&self) -> Vec<Action> {
+    pub(crate) fn recoveries(&self) -> Vec<Action> {
         let cluster = self.cluster();
         let of_brokers = cluster.brokers.keys().flat_map(|id| {
             [Action::Continue, Action::Resume, Action::SessionEnds, Action::Start].map(|action| action(*id))
@@ -113,13 +113,13 @@ impl Run<'_> {
     }
 
     /// Returns the periodic tasks of the brokers, and those that only clean up.
-    pub fn background(&self) -> Vec<Action> {
+    pub(crate) fn background(&self) -> Vec<Action> {
         let timers = self.cluster().timers.values().filter(|armed| armed.is_background);
         self.free(timers.map(|armed| Action::Fire(armed.broker, armed.timer.clone())))
     }
 
     /// Returns the requests that clients can send to the brokers that act as leaders.
-    pub fn sends(&self) -> Vec<Action> {
+    pub(crate) fn sends(&self) -> Vec<Action> {
         let cluster = self.cluster();
         let leaders = cluster.leaders().filter(|(id, ..)| cluster.broker(*id).is_serving());
         self.free(leaders.flat_map(|(leader, partition, ..)| {

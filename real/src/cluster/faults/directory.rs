@@ -18,7 +18,7 @@ pub(super) struct Mounts(Vec<(PathBuf, u64)>);
 
 impl Mounts {
     /// Moves a directory to a tmpfs of this size.
-    pub fn limit(&mut self, directory: &Path, size_mib: u32) -> io::Result<()> {
+    pub(crate) fn limit(&mut self, directory: &Path, size_mib: u32) -> io::Result<()> {
         if self.size(directory).is_some() {
             return Err(io::Error::other("it has a size already"));
         }
@@ -37,7 +37,7 @@ impl Mounts {
     }
 
     /// Takes all free space. Any other file system than a tmpfs of this cluster is shared with the rest of the machine.
-    pub fn fill(&self, directory: &Path) -> io::Result<()> {
+    pub(crate) fn fill(&self, directory: &Path) -> io::Result<()> {
         let unlimited =
             || io::Error::other("only a directory with a size can be filled: `size DIR 16 MiB` gives it one");
         let size = self.size(directory).ok_or_else(unlimited)?;
@@ -54,7 +54,7 @@ impl Mounts {
     }
 
     /// Removes a file or a folder. A tmpfs only loses its content.
-    pub fn remove(&self, path: &Path) -> io::Result<()> {
+    pub(crate) fn remove(&self, path: &Path) -> io::Result<()> {
         if self.size(path).is_some() {
             fs::read_dir(path)?.try_for_each(|entry| self.remove(&entry?.path()))
         } else if path.is_dir() {
@@ -64,13 +64,13 @@ impl Mounts {
         }
     }
 
-    pub fn snapshot(&self, directory: &Path) -> io::Result<()> {
+    pub(crate) fn snapshot(&self, directory: &Path) -> io::Result<()> {
         let snapshot = directory.with_extension(SNAPSHOT);
         self.remove_if_present(&snapshot)?;
         copy(directory, &snapshot)
     }
 
-    pub fn restore(&self, directory: &Path) -> io::Result<()> {
+    pub(crate) fn restore(&self, directory: &Path) -> io::Result<()> {
         let snapshot = directory.with_extension(SNAPSHOT);
         if !snapshot.is_dir() {
             return Err(io::Error::other("it has no snapshot"));
@@ -80,7 +80,7 @@ impl Mounts {
     }
 
     /// Puts a file in the place of a directory, because permissions do not stop the user root. Open files still work.
-    pub fn fail(&self, directory: &Path) -> io::Result<()> {
+    pub(crate) fn fail(&self, directory: &Path) -> io::Result<()> {
         if self.size(directory).is_some() {
             return Err(io::Error::other("a directory with a size cannot fail"));
         }
@@ -91,7 +91,7 @@ impl Mounts {
         fs::write(directory, "")
     }
 
-    pub fn repair(&self, directory: &Path) -> io::Result<()> {
+    pub(crate) fn repair(&self, directory: &Path) -> io::Result<()> {
         let failed = directory.with_extension(FAILED);
         if !failed.is_dir() {
             return Err(io::Error::other("it has not failed"));
@@ -100,7 +100,7 @@ impl Mounts {
         fs::rename(failed, directory)
     }
 
-    pub fn replace(&self, directory: &Path) -> io::Result<()> {
+    pub(crate) fn replace(&self, directory: &Path) -> io::Result<()> {
         self.remove_if_present(&directory.with_extension(FAILED))?;
         self.remove_if_present(directory)?;
         fs::create_dir_all(directory)

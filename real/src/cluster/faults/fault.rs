@@ -67,7 +67,7 @@ pub(super) enum Change {
 
 impl DiskFault {
     /// Returns the broker whose files change.
-    pub fn broker(&self) -> NodeId {
+    pub(crate) fn broker(&self) -> NodeId {
         self.broker
     }
 

@@ -28,7 +28,7 @@ pub(super) struct Disks {
 }
 
 impl Disks {
-    pub fn new(root: &Path, brokers: &[NodeId], names: &[String]) -> Self {
+    pub(crate) fn new(root: &Path, brokers: &[NodeId], names: &[String]) -> Self {
         Self {
             root: root.to_owned(),
             names: brokers.iter().map(|id| (*id, names.to_vec())).collect(),
@@ -37,7 +37,7 @@ impl Disks {
     }
 
     /// Returns the log directories of a node, such as `n1/data` and `n1/data2`. The first has the metadata log.
-    pub fn directories(&self, node: NodeId) -> Vec<PathBuf> {
+    pub(crate) fn directories(&self, node: NodeId) -> Vec<PathBuf> {
         match self.names.get(&node) {
             Some(names) => names.iter().map(|name| self.folder(node).join(name)).collect(),
             None => vec![self.folder(node).join(FIRST_DIRECTORY)],
@@ -45,12 +45,12 @@ impl Disks {
     }
 
     /// Removes a folder of the cluster.
-    pub fn remove(&self, folder: &Path) -> Result<(), Error> {
+    pub(crate) fn remove(&self, folder: &Path) -> Result<(), Error> {
         self.mounts.remove(folder).map_err(Error::at(folder))
     }
 
     /// Applies a fault. `is_running` says whether the process of its broker exists.
-    pub fn apply(&mut self, fault: &DiskFault, is_running: bool) -> Result<(), Error> {
+    pub(crate) fn apply(&mut self, fault: &DiskFault, is_running: bool) -> Result<(), Error> {
         let refusal = |why: &dyn std::fmt::Display| Error::new(format!("cannot {fault}: {why}"));
         let path = self.resolve(fault).map_err(|why| refusal(&why))?;
         if is_running && fault.needs_stop() {

@@ -171,7 +171,7 @@ impl Relay {
     }
 
     /// Delivers all messages from now on, except on impaired links.
-    pub fn release(&self) {
+    pub(crate) fn release(&self) {
         self.change(|state| {
             state.is_holding = false;
             state.admissions.clear();
@@ -179,12 +179,12 @@ impl Relay {
     }
 
     /// Lets exactly these brokers fetch metadata freely.
-    pub fn let_learn(&self, brokers: BTreeSet<NodeId>) {
+    pub(crate) fn let_learn(&self, brokers: BTreeSet<NodeId>) {
         self.change(|state| state.learning = brokers);
     }
 
     /// Keeps the metadata records after an offset from a broker, or ends that limit.
-    pub fn limit_metadata(&self, broker: NodeId, last: Option<i64>) {
+    pub(crate) fn limit_metadata(&self, broker: NodeId, last: Option<i64>) {
         self.change(|state| match last {
             Some(last) => state.metadata_limits.insert(broker, last),
             None => state.metadata_limits.remove(&broker),
@@ -214,7 +214,7 @@ impl Relay {
     }
 
     /// Breaks the connections that `from` has opened to `to`.
-    pub fn reset(&self, from: NodeId, to: NodeId) {
+    pub(crate) fn reset(&self, from: NodeId, to: NodeId) {
         self.change(|state| state.close(|_, known| (known.from, known.to) == (Some(from), to)));
     }
 
@@ -228,7 +228,7 @@ impl Relay {
     }
 
     /// Drops the messages of a process that has ended.
-    pub fn remove(&self, node: NodeId) {
+    pub(crate) fn remove(&self, node: NodeId) {
         self.change(|state| {
             state.close(|_, known| known.from == Some(node));
             state.applied.remove(&node);
@@ -236,7 +236,7 @@ impl Relay {
     }
 
     /// Returns the offset of the last metadata record that a broker has applied, according to its heartbeats.
-    pub fn applied(&self, broker: NodeId) -> Option<i64> {
+    pub(crate) fn applied(&self, broker: NodeId) -> Option<i64> {
         self.shared.lock().applied.get(&broker).copied()
     }
 

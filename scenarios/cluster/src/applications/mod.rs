@@ -31,7 +31,7 @@ pub(crate) use consumers::{commit_all, commit_offsets, start_consumer, wait_for_
 pub(crate) use context::{ApplicationContext, ClientRuntime};
 pub(crate) use internal_topics::{create_offsets_topic, create_state_topic};
 pub(crate) use observed::observe_clients;
-pub(crate) use producer::{add_offset, begin_transaction, end_transaction, init_transactions, produce_in_transaction};
+pub(crate) use producer::{begin_transaction, init_transactions};
 pub(crate) use registry::Applications;
 pub use registry::Received;
 pub use settings::ConsumerSettings;

@@ -47,7 +47,7 @@ mod sending;
 mod workload;
 
 pub(crate) use consumer_tools::{join_group, run_console_consumer, run_verifiable_consumer};
-pub(crate) use context::{ClientContext, create_for_client};
+pub(crate) use context::ClientContext;
 pub(crate) use jobs::{
     JobContext, Jobs, add_producer_job, background, ended_jobs, job_outputs, list_jobs, print_partition, signal, sleep,
 };

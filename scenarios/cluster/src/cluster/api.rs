@@ -3,10 +3,7 @@
 use std::collections::BTreeSet;
 
 use models::coordinator::group::Config;
-use models::coordinator::group::assignor::Library;
-use models::coordinator::{TxnResult, txn};
 use models::library::transactional::CallResult;
-use models::replication::segments::LogSettings;
 use models::terms::disks::LogCommand;
 use models::terms::ids::{ClientId, Node, Partition};
 use models::terms::{Acks, Event, Moment};
@@ -111,30 +108,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         partition_count(self.world(), topic)
     }
 
-    /// Returns the end of the metadata log of a quorum. It is 0 without a quorum, which has no such log in the model.
-    pub fn metadata_offset(&self) -> i64 {
-        operator::metadata_offset(self.world())
-    }
-
-    /// Returns the settings that concern the files of a partition.
-    pub fn log_settings_of(&self, partition: Partition) -> LogSettings {
-        self.settings().log_settings_of(self.world(), partition)
-    }
-
     /// Returns the settings of all group coordinators.
     pub fn group_config(&self) -> Config {
         self.settings().group_config()
-    }
-
-    /// Returns the settings of all transaction coordinators.
-    pub fn transaction_config(&self) -> txn::Config {
-        self.settings().transaction_config()
-    }
-
-    /// Creates a topic because a client asks for it (`auto.create.topics.enable`). Returns the warning of the client, or none if
-    /// the topic exists or no broker responds.
-    pub fn create_for_client(&mut self, client: &str, topic: &str) -> Option<String> {
-        clients::create_for_client(self, client, topic)
     }
 }
 
@@ -145,7 +121,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     ///
     /// # Errors
     /// If the partition does not exist.
-    pub fn send_records(
+    pub(crate) fn send_records(
         &mut self,
         (topic, number): (&str, u32),
         records: &[KeyAndValue],
@@ -199,7 +175,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
 
     /// Lets the application of a consumer take this many records and then stop polling, while heartbeats continue. `None` lifts the
     /// limit. Returns false if there is no consumer with this name.
-    pub fn limit_consumer(&mut self, name: &str, records: Option<u32>) -> bool {
+    pub(crate) fn limit_consumer(&mut self, name: &str, records: Option<u32>) -> bool {
         self.client_runtime().limit_consumer(name, records)
     }
 
@@ -233,16 +209,6 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         applications::commit_all(self)
     }
 
-    /// Commits these offsets of a consumer, and waits for the response. Returns false if the commit fails.
-    pub fn commit_offsets(&mut self, consumer: &str, offsets: Vec<(TopicPartition, i64)>) -> bool {
-        applications::commit_offsets(self, consumer, offsets)
-    }
-
-    /// Returns a group as the tools show it, if it exists.
-    pub fn group(&self, name: &str) -> Option<GroupView> {
-        self.coordinators().group(self, self.files(), name)
-    }
-
     pub fn all_groups(&self) -> Vec<GroupView> {
         self.coordinators().all_groups(self, self.files())
     }
@@ -250,29 +216,6 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
 
 /// Transactional producers.
 impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
-    /// `initTransactions` of the Java client: gives it the next epoch of its `transactional.id`. Aborts a transaction that an older
-    /// client has left open.
-    ///
-    /// # Errors
-    /// If the cluster has no client for transactions, or its release has no transactions.
-    pub fn init_transactions(&mut self, client: &str, id: &str, timeout: Span) -> Result<CallResult, NotModelled> {
-        self.init_transactions_of(Library::Java, client, id, timeout)
-    }
-
-    /// Like [`Self::init_transactions`], for a client of this library.
-    ///
-    /// # Errors
-    /// If the cluster has no client for transactions, or its release has no transactions.
-    pub fn init_transactions_of(
-        &mut self,
-        library: Library,
-        client: &str,
-        id: &str,
-        timeout: Span,
-    ) -> Result<CallResult, NotModelled> {
-        applications::init_transactions(self, library, client, id, timeout)
-    }
-
     /// `beginTransaction`: sends no request.
     pub fn begin_transaction(&mut self, client: &str) -> CallResult {
         applications::begin_transaction(self, client)
@@ -281,46 +224,6 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// Returns the name that the library of a client has for a result.
     pub fn answer_name(&self, client: &str, answer: CallResult) -> &'static str {
         self.applications().answer_name(client, answer)
-    }
-
-    /// Writes a record in the transaction of a client. The first record begins the transaction.
-    ///
-    /// # Errors
-    /// If the client has no `transactional.id`, or the partition does not exist.
-    pub fn produce_in_transaction(
-        &mut self,
-        client: &str,
-        partition: &TopicPartition,
-        value: &str,
-    ) -> Result<CallResult, NotModelled> {
-        applications::produce_in_transaction(self, client, partition, None, value)
-    }
-
-    /// `sendOffsetsToTransaction`: a group gets this offset if the transaction is committed.
-    ///
-    /// # Errors
-    /// If the client has no `transactional.id`.
-    pub fn add_offset(
-        &mut self,
-        client: &str,
-        group: &str,
-        partition: TopicPartition,
-        offset: i64,
-    ) -> Result<CallResult, NotModelled> {
-        applications::add_offset(self, client, group, partition, offset)
-    }
-
-    /// Commits or aborts the transaction of a client, which waits this long for the coordinator.
-    ///
-    /// # Errors
-    /// If the client has no `transactional.id`.
-    pub fn end_transaction(
-        &mut self,
-        client: &str,
-        outcome: TxnResult,
-        limit: Span,
-    ) -> Result<CallResult, NotModelled> {
-        applications::end_transaction(self, client, outcome, limit)
     }
 }
 
@@ -336,7 +239,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     }
 
     /// Returns the world with its timers.
-    pub fn timed(&self) -> &Timed<'c, Kafka> {
+    pub(crate) fn timed(&self) -> &Timed<'c, Kafka> {
         &self.simulation.core.timed
     }
 

@@ -17,14 +17,14 @@ use crate::state::{controlled, directory, life, live, log, replica_log};
 
 impl LogManager<'_, '_> {
     /// Returns the log directories of a broker with their paths, including those that have left `log.dirs`.
-    pub fn directories(&self, id: BrokerId) -> Vec<(DirectoryIndex, String)> {
+    pub(crate) fn directories(&self, id: BrokerId) -> Vec<(DirectoryIndex, String)> {
         let paths = self.core.settings.directory_paths(id);
         let indexes = (0..self.core.world().config().disks.directories).map(DirectoryIndex);
         indexes.zip(paths).collect()
     }
 
     /// Returns the log directory that a path is in. Its last part suffices, as in `kafka-1/d2/t-0`.
-    pub fn directory_at(&self, id: BrokerId, path: &str) -> Option<DirectoryIndex> {
+    pub(crate) fn directory_at(&self, id: BrokerId, path: &str) -> Option<DirectoryIndex> {
         let directories = self.directories(id);
         let typed = format!("/{}/", path.replace(['\\', ':'], "/"));
         let common_end = |own: &str| {
@@ -39,7 +39,7 @@ impl LogManager<'_, '_> {
     }
 
     /// Returns the directory of a replica. `None` if the broker has none.
-    pub fn directory_of(&self, id: BrokerId, partition: Partition) -> Option<DirectoryIndex> {
+    pub(crate) fn directory_of(&self, id: BrokerId, partition: Partition) -> Option<DirectoryIndex> {
         let world = self.core.world();
         let log = replica_log(world, id, partition)?;
         match life(world, id).directories.as_deref().filter(|own| own.all.len() > 1) {
@@ -49,7 +49,7 @@ impl LogManager<'_, '_> {
     }
 
     /// Returns the folders of partitions on a broker, with their directories.
-    pub fn folders(&self, id: BrokerId) -> Vec<(Partition, FolderKind, DirectoryIndex)> {
+    pub(crate) fn folders(&self, id: BrokerId) -> Vec<(Partition, FolderKind, DirectoryIndex)> {
         let hosted = self.core.world().config().hosted(id);
         let all = hosted.flat_map(|partition| FolderKind::ALL.map(|kind| (partition, kind)));
         all.filter_map(|(partition, kind)| Some((partition, kind, self.directory_of_folder(id, partition, kind)?)))

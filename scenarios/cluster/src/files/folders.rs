@@ -71,7 +71,7 @@ pub struct BatchLayout {
 
 impl SegmentLayout {
     /// Returns the batch with the byte at this position.
-    pub fn batch_at(&self, position: u64) -> Option<&BatchLayout> {
+    pub(crate) fn batch_at(&self, position: u64) -> Option<&BatchLayout> {
         self.batches.iter().find(|batch| position < batch.position + batch.size)
     }
 
@@ -121,7 +121,12 @@ impl LogManager<'_, '_> {
     }
 
     /// Returns the directory with a folder of a partition, if the broker has that folder.
-    pub fn directory_of_folder(&self, id: BrokerId, partition: Partition, kind: FolderKind) -> Option<DirectoryIndex> {
+    pub(crate) fn directory_of_folder(
+        &self,
+        id: BrokerId,
+        partition: Partition,
+        kind: FolderKind,
+    ) -> Option<DirectoryIndex> {
         let world = self.core.world();
         let directories = life(world, id).directories.as_deref();
         match kind {

@@ -117,7 +117,7 @@ pub struct AfterFault {
 
 impl AfterFault {
     /// Describes the effects. Returns nothing if clients noticed nothing.
-    pub fn sentences(&self) -> Vec<String> {
+    pub(crate) fn sentences(&self) -> Vec<String> {
         let mut all: Vec<String> = self.lost_majority.iter().map(LostMajority::sentence).collect();
         all.extend(sentences(&self.effects));
         let failed: u64 = self.failed_writes.values().sum();

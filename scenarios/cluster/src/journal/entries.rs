@@ -82,7 +82,7 @@ pub enum Ended {
 
 impl Ended {
     /// Whether the run stopped before it could settle, although nobody had asked for that.
-    pub fn is_undecided(self) -> bool {
+    pub(crate) fn is_undecided(self) -> bool {
         match self {
             Self::TooLong | Self::Exhausted(_) | Self::Restless => true,
             Self::Quiet | Self::Bound | Self::Violated => false,

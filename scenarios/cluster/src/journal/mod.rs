@@ -17,7 +17,7 @@ pub(crate) use entries::{Bounds, ClientActivity, PowerLoss};
 
 pub use changes::without_client;
 pub(crate) use contents::RunResult;
-pub use effects::{After, AfterFault, Effect, LostMajority, sentences};
+pub use effects::{After, AfterFault, Effect, LostMajority};
 pub use entries::{About, AfterViolation, Ended, Entry, Watched};
 pub use outages::Outage;
 pub use run::{Journal, VIOLATED};

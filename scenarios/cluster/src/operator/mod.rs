@@ -34,7 +34,7 @@ pub(crate) use configs::{FLUSH, alter_configs, check_settings, run_configs, wait
 pub(crate) use elections::{elect_leaders, run_leader_election};
 pub(crate) use groups::run_consumer_groups;
 pub(crate) use inspect::{list_containers, print_logs, read_znode, znode_children, znode_data};
-pub(crate) use quorum::{metadata_offset, run_metadata_quorum};
+pub(crate) use quorum::run_metadata_quorum;
 pub(crate) use reassignments::run_reassign_partitions;
 pub(crate) use records::{run_delete_records, run_get_offsets};
 pub(crate) use session::{Operator, OperatorContext};

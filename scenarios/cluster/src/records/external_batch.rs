@@ -79,7 +79,7 @@ pub enum BatchKind {
 }
 
 impl ExternalBatch {
-    pub fn producer_header(&self) -> Option<ProducerHeader> {
+    pub(crate) fn producer_header(&self) -> Option<ProducerHeader> {
         let producer = self.producer?;
         Some(ProducerHeader {
             id: producer.id,

@@ -92,7 +92,7 @@ impl Mark {
 
 impl Records {
     /// Returns an empty store that numbers its records from here on.
-    pub fn numbered_from(first: RecordId) -> Self {
+    pub(crate) fn numbered_from(first: RecordId) -> Self {
         Self {
             next: first.0,
             ..Self::default()
@@ -115,18 +115,18 @@ impl Records {
         id
     }
 
-    pub fn add_external(&mut self, batch: ExternalBatch) {
+    pub(crate) fn add_external(&mut self, batch: ExternalBatch) {
         self.bytes += u64::from(batch.bytes);
         self.external.insert(batch.first, batch);
     }
 
     /// Returns the batch of an external client that begins with this record.
-    pub fn external(&self, first: RecordId) -> Option<&ExternalBatch> {
+    pub(crate) fn external(&self, first: RecordId) -> Option<&ExternalBatch> {
         self.external.get(&first)
     }
 
     /// Returns the header of the batch that begins with this record, if a transaction or an idempotent external client has written it.
-    pub fn producer_header(&self, first: RecordId) -> Option<ProducerHeader> {
+    pub(crate) fn producer_header(&self, first: RecordId) -> Option<ProducerHeader> {
         match self.external.get(&first) {
             Some(batch) => batch.producer_header(),
             None => self.marked(first).map(Mark::producer_header),
@@ -134,12 +134,12 @@ impl Records {
     }
 
     /// Returns the number of entries, which [`Self::retain`] can reduce.
-    pub fn entry_count(&self) -> usize {
+    pub(crate) fn entry_count(&self) -> usize {
         self.contents.len() + self.external.len()
     }
 
     /// Drops all records and external batches but these.
-    pub fn retain(&mut self, kept: &BTreeSet<RecordId>) {
+    pub(crate) fn retain(&mut self, kept: &BTreeSet<RecordId>) {
         self.contents.retain(|record, _| kept.contains(record));
         self.external.retain(|first, _| kept.contains(first));
     }
@@ -150,7 +150,7 @@ impl Records {
     }
 
     /// Notes the numbers of records that an idempotent producer sends. They keep the time of their first attempt.
-    pub fn number(&mut self, records: &[RecordId], first: Stamp, now: Instant) {
+    pub(crate) fn number(&mut self, records: &[RecordId], first: Stamp, now: Instant) {
         for (record, sequence) in records.iter().zip(first.sequence..) {
             if let Some(content) = self.contents.get_mut(record) {
                 let time = content.numbered.map_or(now, |sequenced| sequenced.time);
@@ -162,7 +162,7 @@ impl Records {
         }
     }
 
-    pub fn numbered(&self, record: RecordId) -> Option<SequencedRecord> {
+    pub(crate) fn numbered(&self, record: RecordId) -> Option<SequencedRecord> {
         self.content(record)?.numbered
     }
 
@@ -179,17 +179,17 @@ impl Records {
     }
 
     /// Notes that a record belongs to a transaction.
-    pub fn mark(&mut self, record: RecordId, mark: Mark) {
+    pub(crate) fn mark(&mut self, record: RecordId, mark: Mark) {
         self.contents.get_mut(&record).expect("the record has a content").mark = Some(mark);
     }
 
     /// Returns true if a record is the end of a transaction. Consumers skip it.
-    pub fn is_marker(&self, record: RecordId) -> bool {
+    pub(crate) fn is_marker(&self, record: RecordId) -> bool {
         matches!(self.marked(record), Some(Mark::Ended(..)))
     }
 
     /// Returns the part of a record that belongs to a transaction.
-    pub fn marked(&self, record: RecordId) -> Option<Mark> {
+    pub(crate) fn marked(&self, record: RecordId) -> Option<Mark> {
         self.content(record)?.mark
     }
 
@@ -202,7 +202,7 @@ impl Records {
     }
 
     /// Returns the key of a record, if it has one.
-    pub fn key(&self, record: RecordId) -> Option<&str> {
+    pub(crate) fn key(&self, record: RecordId) -> Option<&str> {
         self.content(record)?.key.as_deref()
     }
 
@@ -213,12 +213,12 @@ impl Records {
     }
 
     /// Returns the number of bytes of all records, as if each were a batch.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         self.bytes
     }
 
     /// Returns the size of a batch as it was written.
-    pub fn batch_bytes(&self, batch: &Batch) -> u64 {
+    pub(crate) fn batch_bytes(&self, batch: &Batch) -> u64 {
         if let Some(external) = batch.records.first().and_then(|first| self.external(*first)) {
             return external.bytes.into();
         }
@@ -285,7 +285,7 @@ impl Records {
     }
 
     /// Returns the records and the markers of transactions in a replica, with the headers that the rules for producers read.
-    pub fn transactional_batches(&self, world: &World<'_>, (id, partition): Place) -> Vec<Batch> {
+    pub(crate) fn transactional_batches(&self, world: &World<'_>, (id, partition): Place) -> Vec<Batch> {
         let log = replica_log(world, id, partition).into_iter();
         let kept = log.flat_map(|log| log.batches().iter().filter(|batch| batch.end() > log.start()));
         let with_header = |batch: &Batch| {

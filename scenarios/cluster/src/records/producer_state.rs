@@ -80,12 +80,12 @@ impl ProducerStates {
 
 impl ProducerStateManager {
     /// Returns the entry of a producer. An unknown one has the default.
-    pub fn entry(&self, producer: i64) -> ProducerEntry {
+    pub(crate) fn entry(&self, producer: i64) -> ProducerEntry {
         self.states.get(&producer).map(|state| state.entry).unwrap_or_default()
     }
 
     /// Returns true if a marker at the offset `since` or later has ended the transaction of a batch with this epoch.
-    pub fn has_ended(&self, producer: i64, epoch: i16, since: Offset, version: Version) -> bool {
+    pub(crate) fn has_ended(&self, producer: i64, epoch: i16, since: Offset, version: Version) -> bool {
         // With version 2, a marker with the epoch of the batch ends the previous transaction.
         let is_previous = |of_marker| version == Version::Two && of_marker == epoch;
         let marker = self.states.get(&producer).and_then(|state| state.marker);
@@ -98,7 +98,7 @@ impl ProducerStateManager {
     }
 
     /// Notes a batch that waits for its coordinator, so that no later one is appended before it.
-    pub fn start_verification(&mut self, producer: i64, batch: Numbered) {
+    pub(crate) fn start_verification(&mut self, producer: i64, batch: Numbered) {
         let known = self.verifying.entry(producer).or_insert(batch);
         if batch.epoch > known.epoch || batch.epoch == known.epoch && batch.first < known.first {
             *known = batch;
@@ -106,7 +106,7 @@ impl ProducerStateManager {
     }
 
     /// Returns the place of a batch among those of its producer, and its first record if the log has it.
-    pub fn check_sequence(&self, producer: i64, batch: Numbered) -> (Sequence, Option<RecordId>) {
+    pub(crate) fn check_sequence(&self, producer: i64, batch: Numbered) -> (Sequence, Option<RecordId>) {
         let recent = || self.states.get(&producer).into_iter().flat_map(|state| &state.recent);
         let overtakes = |awaited: &Numbered| batch.epoch == awaited.epoch && batch.first > awaited.first;
         let sequence = match self.entry(producer).check_record(batch.epoch) {

@@ -13,10 +13,10 @@ pub(crate) use record::{Recorder, record_name};
 pub use track::Track;
 
 /// Number of records at the end of a log that a timeline has, and of the lost records of a partition.
-pub const RECORDS_MAX: usize = 10;
+const RECORDS_MAX: usize = 10;
 
 /// Number of partitions whose logs a timeline has.
-pub const LOGS_MAX: usize = 200;
+const LOGS_MAX: usize = 200;
 
 /// The states of a cluster. Times are virtual milliseconds since its start. Topics of coordinators are left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]

@@ -1,6 +1,6 @@
 //! Converts a state of the cluster to the tables of Kafka's tools, from the metadata of the controller or of one broker.
 
-pub mod proposal;
+pub(crate) mod proposal;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,7 +43,7 @@ pub enum Seen {
 
 /// The host names of the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Hosts {
+pub(crate) enum Hosts {
     /// `localhost` for all nodes.
     Localhost,
     /// `node-10` for node 10.
@@ -51,7 +51,7 @@ pub enum Hosts {
 }
 
 /// The cluster id of every simulated cluster.
-pub const CLUSTER_ID: &str = "AAAAAAAAAAAAAAAAAAAAAQ";
+pub(crate) const CLUSTER_ID: &str = "AAAAAAAAAAAAAAAAAAAAAQ";
 
 /// Port of the controller listener of node 0. Node N has this port plus N.
 const CONTROLLER_PORT: i32 = 30092;
@@ -77,12 +77,12 @@ pub fn quorum_status(built: &ClusterSetup, world: &World<'_>) -> String {
 }
 
 /// Returns the quorum of a simulated cluster whose nodes have these host names, unless the deployment has their addresses.
-pub fn quorum_of(world: &World<'_>, hosts: Hosts, nodes: &Nodes) -> Option<Quorum> {
+fn quorum_of(world: &World<'_>, hosts: Hosts, nodes: &Nodes) -> Option<Quorum> {
     quorum_at(world, hosts, nodes, None)
 }
 
 /// Like [`quorum_of`], for a tool that asks this node. After `--standalone`, it may lead a quorum of its own.
-pub fn quorum_at(world: &World<'_>, hosts: Hosts, nodes: &Nodes, asked: Option<BrokerId>) -> Option<Quorum> {
+pub(crate) fn quorum_at(world: &World<'_>, hosts: Hosts, nodes: &Nodes, asked: Option<BrokerId>) -> Option<Quorum> {
     let row = |id: i32| nodes.row(Process::Node(BrokerId(id.cast_unsigned())));
     let declared = |id| row(id)?.controller.clone();
     quorum_for(world, asked, CLUSTER_ID, |id| match (declared(id), hosts) {
@@ -93,7 +93,7 @@ pub fn quorum_at(world: &World<'_>, hosts: Hosts, nodes: &Nodes, asked: Option<B
 }
 
 /// Converts the result of a voter change for the tool. Returns an error for codes that the tool has no message for.
-pub fn unchanged(answer: Result<(), Code>) -> Result<Result<(), VoterChangeError>, Code> {
+pub(crate) fn unchanged(answer: Result<(), Code>) -> Result<Result<(), VoterChangeError>, Code> {
     match answer {
         Ok(()) => Ok(Ok(())),
         Err(Code::DuplicateVoter) => Ok(Err(VoterChangeError::Duplicate)),
@@ -103,7 +103,7 @@ pub fn unchanged(answer: Result<(), Code>) -> Result<Result<(), VoterChangeError
 }
 
 /// Returns the controller's message for a partition that it does not reassign.
-pub fn unmoved(code: Code) -> String {
+pub(crate) fn unmoved(code: Code) -> String {
     let words = match code {
         Code::UnknownTopicOrPartition => "The partition does not exist.",
         Code::UnknownServerError => "The server experienced an unexpected error when processing the request.",
@@ -116,7 +116,7 @@ pub fn unmoved(code: Code) -> String {
 /// Returns the controller's message for a reassignment that it does not cancel.
 ///
 /// Kafka: `ReplicationControlManager.cancelPartitionReassignment`.
-pub fn unreverted(code: Code, partition: &TopicPartition) -> String {
+pub(crate) fn unreverted(code: Code, partition: &TopicPartition) -> String {
     match code {
         Code::InvalidReplicaAssignment => format!(
             "Unable to revert partition assignment for {}:{} because it would require an unclean leader election.",
@@ -262,7 +262,7 @@ impl<'v, 'm> View<'v, 'm> {
     }
 
     /// Adds all settings, as this broker reports them.
-    pub fn with_settings_of(self, given: &'v ClusterConfigs, settings_source: BrokerId) -> Self {
+    pub(crate) fn with_settings_of(self, given: &'v ClusterConfigs, settings_source: BrokerId) -> Self {
         Self {
             given: Some(given),
             settings_source: Some(settings_source),
@@ -271,7 +271,7 @@ impl<'v, 'm> View<'v, 'm> {
     }
 
     /// Shows these values of records.
-    pub fn with_values(self, values: &'v BTreeMap<RecordId, String>) -> Self {
+    pub(crate) fn with_values(self, values: &'v BTreeMap<RecordId, String>) -> Self {
         Self {
             values: Some(values),
             ..self
@@ -279,7 +279,7 @@ impl<'v, 'm> View<'v, 'm> {
     }
 
     /// Shows only the topic with this name, if there is one.
-    pub fn only(self, topic: Option<&'v str>) -> Self {
+    pub(crate) fn only(self, topic: Option<&'v str>) -> Self {
         Self { only: topic, ..self }
     }
 
@@ -487,7 +487,7 @@ pub fn name(built: &ClusterSetup, partition: Partition) -> TopicPartition {
 }
 
 /// Returns the active reassignment of a partition, as the controller lists it.
-pub fn moving(state: &PartitionState) -> Option<Reassignment> {
+pub(crate) fn moving(state: &PartitionState) -> Option<Reassignment> {
     let runs = !state.adding.is_empty() || !state.removing.is_empty();
     runs.then(|| Reassignment {
         replicas: brokers(&state.replicas),

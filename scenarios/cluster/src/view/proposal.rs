@@ -25,19 +25,6 @@ pub struct ProposalRequest<'w> {
     pub among: &'w [BrokerId],
 }
 
-/// Returns the output of the tool for this cluster. `choose` makes the tool's random choices, topic by topic. `folder`
-/// returns the log directory of a broker.
-///
-/// Kafka: `ReassignPartitionsCommand.generateAssignment`. Ignores listed brokers that do not exist in the cluster.
-pub fn proposal(
-    cluster: &Cluster,
-    wish: &ProposalRequest<'_>,
-    choose: Choose<'_>,
-    folder: fn(BrokerId) -> String,
-) -> ToolOutput {
-    proposal_by_racks(cluster, wish, &BTreeMap::new(), choose, folder)
-}
-
 /// Like [`proposal`], for brokers in these racks.
 pub fn proposal_by_racks(
     cluster: &Cluster,

@@ -69,7 +69,7 @@ pub(super) fn with_internal_topics(scenario: &Scenario, pace: TimeModel) -> Resu
 
 impl Scenario {
     /// Returns true if its clients or its script need a topic of coordinators that it does not list.
-    pub fn creates_internal_topics(&self) -> bool {
+    pub(crate) fn creates_internal_topics(&self) -> bool {
         let of_script = [
             (GROUP_OFFSETS, uses_groups(self)),
             (TRANSACTION_STATE, uses_transactions(self)),

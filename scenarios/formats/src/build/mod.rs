@@ -46,15 +46,14 @@ use crate::scenario::schema::{Clock, Control, Scenario, Start};
 pub use clients::{FRESH, Roster, model_acks};
 pub use coordination::{is_hosted, with_switches};
 pub use in_force::{corrected, sentence, uncounted_losses};
-pub use names::{
-    LeftOut, client_properties, left_out, liveness, meets_need, names, not_applicable, properties, step_properties,
-};
+use names::client_properties;
+pub use names::{LeftOut, left_out, liveness, meets_need, names, not_applicable, properties, step_properties};
 pub use refusal::Refusal;
 use refusal::{apply_switches, byte, refuse};
 pub use tiers::{REMOTE_STORAGE, TIERED_BROKERS, tier_settings};
 pub use times::{SETTLE_MAX, span};
 pub use topics::{
-    MIN_ISR, UNCLEAN, alteration, altered, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
+    MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
 };
 pub use upgrade::process_node;
 

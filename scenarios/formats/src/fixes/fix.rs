@@ -28,7 +28,7 @@ pub struct Fix {
 
 impl Fix {
     /// Returns true if a release such as `2.0.1` has the fix. `2.0` means the last release of that line.
-    pub fn is_in(&self, release: &str) -> bool {
+    fn is_in(&self, release: &str) -> bool {
         has_fix(self.fixed_in, release)
     }
 

@@ -13,8 +13,6 @@ mod observed;
 mod value;
 mod verb;
 
-use sim_core::Span;
-
 pub use batch::{Batch, BatchKind, LogRecord};
 pub use client::{ClientRun, Part};
 pub use command::{Exit, ToolRun};
@@ -27,7 +25,7 @@ pub use disk_faults::{
 pub use error::{Problem, RecordingError};
 pub use head::{Head, Mode, Version};
 pub use observed::{Observed, PartitionState};
-pub use value::{expand, shorten};
+pub use value::shorten;
 
 impl Recording {
     /// Parses a recording.
@@ -37,14 +35,5 @@ impl Recording {
     /// is not an error, and becomes [`Content::Unparsed`].
     pub fn parse(text: &str) -> Result<Self, Box<RecordingError>> {
         blocks::parse(text)
-    }
-
-    /// Returns the recorded time of a line, which is the time of its block.
-    pub fn time_of(&self, line: usize) -> Option<Span> {
-        self.blocks
-            .iter()
-            .rev()
-            .find(|block| block.line <= line)
-            .map(|block| block.at)
     }
 }

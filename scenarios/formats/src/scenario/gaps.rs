@@ -14,32 +14,32 @@ pub struct Gaps {
 
 impl Gaps {
     /// Returns a value without gaps.
-    pub fn none() -> Gaps {
+    pub(crate) fn none() -> Gaps {
         Gaps::default()
     }
 
     /// Marks a field of the scenario as incomplete.
-    pub fn in_field(&mut self, field: &str) {
+    pub(crate) fn in_field(&mut self, field: &str) {
         self.fields.insert(released_name(field).to_owned());
     }
 
     /// Marks every field as incomplete.
-    pub fn everywhere(&mut self) {
+    pub(crate) fn everywhere(&mut self) {
         self.everywhere = true;
     }
 
     /// Marks an element of a list as removed, by its position in the file.
-    pub fn element(&mut self, list: &str, position: usize) {
+    pub(crate) fn element(&mut self, list: &str, position: usize) {
         self.elements.entry(list.to_owned()).or_default().insert(position);
     }
 
     /// Returns true if this field of the scenario was parsed completely.
-    pub fn is_complete(&self, field: &str) -> bool {
+    pub(crate) fn is_complete(&self, field: &str) -> bool {
         !self.everywhere && !self.fields.contains(field)
     }
 
     /// Returns the position in the file of the parsed element at `index`.
-    pub fn position(&self, list: &str, index: usize) -> usize {
+    pub(crate) fn position(&self, list: &str, index: usize) -> usize {
         let mut position = index;
         for dropped in self.elements.get(list).into_iter().flatten() {
             if *dropped <= position {

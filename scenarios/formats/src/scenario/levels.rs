@@ -11,7 +11,7 @@ use crate::scenario::names::switch_value;
 use crate::scenario::schema::{Client, Control, Scenario};
 
 /// The setting with which a controller adds itself to the voters.
-pub const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";
+pub(crate) const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";
 
 /// The setting with which an empty follower begins at the first offset that is not in the remote store (KIP-1023).
 const LAST_TIERED_OFFSET: &str = "follower.fetch.last.tiered.offset.enable";
@@ -88,12 +88,12 @@ impl Scenario {
     }
 
     /// Returns true if an empty follower skips all offsets that are in the remote store.
-    pub fn fetches_last_tiered_offset(&self) -> bool {
+    pub(crate) fn fetches_last_tiered_offset(&self) -> bool {
         self.is_enabled(LAST_TIERED_OFFSET)
     }
 
     /// Returns true if controllers add themselves to the voters.
-    pub fn has_auto_join(&self) -> bool {
+    pub(crate) fn has_auto_join(&self) -> bool {
         self.is_enabled(AUTO_JOIN)
     }
 

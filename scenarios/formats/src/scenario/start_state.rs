@@ -71,7 +71,7 @@ impl StartState {
 
 impl PartitionStart {
     /// Returns the fields that list replicas, with their names.
-    pub fn lists(&self) -> [(&'static str, &[NodeId]); 5] {
+    pub(crate) fn lists(&self) -> [(&'static str, &[NodeId]); 5] {
         [
             ("isr", &self.isr),
             ("elr", &self.elr),

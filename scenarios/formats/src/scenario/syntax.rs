@@ -17,7 +17,7 @@ use crate::scenario::gaps::Gaps;
 use crate::scenario::schema::Scenario;
 
 /// Maximum number of reported problems in one file.
-pub const PROBLEMS_MAX: usize = 50;
+pub(crate) const PROBLEMS_MAX: usize = 50;
 
 /// The result of parsing a text.
 #[derive(Debug)]

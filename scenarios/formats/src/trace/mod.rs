@@ -53,10 +53,9 @@ pub use crate::action_text::what;
 pub use divergence::{Difference, Divergence};
 pub use reach::{Parting, Reach, Reproduction};
 pub use replay::{Replay, Replayed, Stepped};
-pub use write::write_whole;
 
 /// Format of the trace files that this build reads and writes.
-pub const FORMAT_VERSION: u32 = 1;
+const FORMAT_VERSION: u32 = 1;
 
 /// Revision of the rules. Each correction of the model that changes a run raises it.
 pub const RULES_REVISION: u32 = 10;

@@ -95,13 +95,8 @@ impl<'t> Replay<'t> {
         &self.world
     }
 
-    /// Returns the effects of the last step.
-    pub fn scratch(&self) -> &Scratch<Kafka> {
-        &self.scratch
-    }
-
     /// Returns the number of completed steps.
-    pub fn done(&self) -> usize {
+    pub(crate) fn done(&self) -> usize {
         self.done
     }
 

@@ -77,7 +77,7 @@ impl EnteredCommand {
     }
 
     /// Returns true if a prompt stood before it, as in the transcript of a terminal.
-    pub fn has_prompt(&self) -> bool {
+    pub(crate) fn has_prompt(&self) -> bool {
         self.has_prompt
     }
 

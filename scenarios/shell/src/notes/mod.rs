@@ -37,7 +37,7 @@ mod typed;
 
 pub use entered::{EnteredCommand, NoteLine, Passage, Position};
 pub use reader::{Notes, NotesFormat};
-pub use text_lines::{is_elision, is_log, is_tool_output};
+pub(crate) use text_lines::{is_elision, is_log, is_tool_output};
 pub use typed::Lines;
 
 /// Returns the commands of a file: all lines of a script, or the code blocks of a Markdown file.

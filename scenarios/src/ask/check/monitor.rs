@@ -15,17 +15,17 @@ pub(super) struct Monitor<'m> {
 }
 
 impl<'m> Monitor<'m> {
-    pub fn begin(host: &'m dyn Host) -> Self {
+    pub(crate) fn begin(host: &'m dyn Host) -> Self {
         let _ = host.progress(Progress::Begun);
         Self { host, stop: None }
     }
 
-    pub fn tick(&mut self, progress: Progress<'_>) -> ControlFlow<()> {
+    pub(crate) fn tick(&mut self, progress: Progress<'_>) -> ControlFlow<()> {
         self.host.progress(progress).map_break(|stop| self.stop = Some(stop))
     }
 
     /// Names the memory limit in a verdict, if that has interrupted the search.
-    pub fn explain<A>(&self, verdict: &mut SearchVerdict<A>) {
+    pub(crate) fn explain<A>(&self, verdict: &mut SearchVerdict<A>) {
         if self.stop == Some(Stop::Memory) && matches!(verdict, SearchVerdict::Inconclusive(Stopped::Interrupted)) {
             *verdict = SearchVerdict::Inconclusive(Stopped::MaxMemory);
         }

@@ -76,7 +76,7 @@ pub enum AcceptedLoss {
 }
 
 impl SearchOutcome {
-    pub fn states(&self) -> u128 {
+    pub(crate) fn states(&self) -> u128 {
         self.symbolic
             .as_ref()
             .map_or(self.report.states.into(), |symbolic| symbolic.states)

@@ -47,7 +47,7 @@ impl<'q> RandomRuns<'q> {
     }
 
     /// Runs the seeds that are due after this work. Returns whether one of them has found a violation.
-    pub fn keep_up_with(&mut self, work: u64) -> bool {
+    pub(crate) fn keep_up_with(&mut self, work: u64) -> bool {
         let question = self.question;
         while self.found.is_none() && self.next_seed < SEEDS_MAX.min(work / WORK_OF_SEED) {
             let plan = Plan {

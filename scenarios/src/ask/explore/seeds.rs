@@ -86,18 +86,18 @@ impl<'s> Seeds<'s> {
     }
 
     /// Whether a seed or the small world has a violation that ends the search, or the host has ended it.
-    pub fn has_ended(&self) -> bool {
+    pub(crate) fn has_ended(&self) -> bool {
         let has_final_run = self.part.first.is_some() && self.plan.on_violation == OnViolation::Stop;
         has_final_run || self.small_world.iter().any(SmallWorldSearch::has_found) || self.part.interrupted
     }
 
     /// Returns the number of seeds that have run.
-    pub fn count(&self) -> u64 {
+    pub(crate) fn count(&self) -> u64 {
         self.part.runs.len() as u64
     }
 
     /// Searches the small world of the expected bug, unless a seed has found a violation or that search has run.
-    pub fn search_small_world(&mut self) -> Result<(), Refusal> {
+    pub(crate) fn search_small_world(&mut self) -> Result<(), Refusal> {
         if self.part.first.is_none()
             && self.small_world.is_none()
             && let Some((bug, limits)) = small_world::bug_to_search(self.search.question, &self.plan)
@@ -108,12 +108,12 @@ impl<'s> Seeds<'s> {
     }
 
     /// Returns the events of the seeds up to the one that has ended the search.
-    pub fn events(&self) -> u64 {
+    pub(crate) fn events(&self) -> u64 {
         Tried::of(&self.plan, &self.part).events
     }
 
     /// Runs all seeds at once, or joins the saved runs of all parts.
-    pub fn run_all(&mut self) -> Result<(), Refusal> {
+    pub(crate) fn run_all(&mut self) -> Result<(), Refusal> {
         let saved = self.search.question.sampling.saved_runs.clone();
         (self.part, self.small_world) = self.with_source(|source, triage| {
             let saved = saved.map(|runs| match triage {
@@ -126,7 +126,7 @@ impl<'s> Seeds<'s> {
     }
 
     /// Runs further seeds, as long as all seeds together stay within `allowance` events. Returns whether none is left.
-    pub fn resume(&mut self, allowance: u64) -> bool {
+    pub(crate) fn resume(&mut self, allowance: u64) -> bool {
         let (question, first_place) = (self.search.question, self.count());
         let mut allowed = 0;
         let fitting = (0..self.plan.runs).take_while(|place| {
@@ -206,7 +206,7 @@ impl<'s> Seeds<'s> {
     }
 
     /// Shrinks the first violation. A proof replaces the runs.
-    pub fn finish(self, proof: Option<Proof>) -> Explored {
+    pub(crate) fn finish(self, proof: Option<Proof>) -> Explored {
         let part = if proof.is_some() { Part::default() } else { self.part };
         let mut explored = Explored::new(self.search, &self.plan, part, proof);
         explored.groups = self

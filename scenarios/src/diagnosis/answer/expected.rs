@@ -68,7 +68,7 @@ impl Expected {
     }
 
     /// Whether a violation of this property meets the claim.
-    pub fn accepts(&self, property: &str) -> bool {
+    pub(crate) fn accepts(&self, property: &str) -> bool {
         match &self.claim {
             Claim::Holds => false,
             Claim::Violates(expected) => expected == property,
@@ -211,7 +211,7 @@ impl Threshold {
     }
 
     /// Returns the first outcome that fails it.
-    pub fn failing<'a>(&self, answer: &'a Answer) -> Option<&'a Outcome> {
+    pub(crate) fn failing<'a>(&self, answer: &'a Answer) -> Option<&'a Outcome> {
         let is_expected =
             |outcome: &Outcome| self.expected.is_some() && outcome.cause.name() == self.expected.as_deref();
         answer
@@ -220,7 +220,7 @@ impl Threshold {
     }
 
     /// Returns the expected bug or property if the answer lacks it.
-    pub fn missing(&self, answer: &Answer) -> Option<&str> {
+    pub(crate) fn missing(&self, answer: &Answer) -> Option<&str> {
         let name = self
             .expected
             .as_deref()

@@ -172,7 +172,7 @@ impl Answer {
     }
 
     /// Adds what a search of another part of the same cluster has found.
-    pub fn include(&mut self, other: Self) {
+    pub(crate) fn include(&mut self, other: Self) {
         let other_rank = other.head().map(Outcome::rank);
         if other_rank.is_some_and(|rank| self.head().is_none_or(|head| rank < head.rank())) {
             self.remedy = other.remedy;
@@ -206,14 +206,14 @@ impl Answer {
     }
 
     /// Adds the events of another search.
-    pub fn add_stages(&mut self, stages: &StageEvents) {
+    pub(crate) fn add_stages(&mut self, stages: &StageEvents) {
         for (stage, events) in stages {
             *self.stages.entry(*stage).or_default() += events;
         }
     }
 
     /// Returns the outcomes that count for the verdict and for the exit code.
-    pub fn counted(&self) -> impl Iterator<Item = &Outcome> {
+    fn counted(&self) -> impl Iterator<Item = &Outcome> {
         self.outcomes.iter().filter(|outcome| outcome.counts())
     }
 }

@@ -211,7 +211,7 @@ impl Cause {
         matches!(self, Self::Allowed { .. })
     }
 
-    pub fn fails(&self, threshold: FailOn) -> bool {
+    pub(crate) fn fails(&self, threshold: FailOn) -> bool {
         match self {
             Self::Allowed { .. } => threshold == FailOn::Any,
             Self::Bug { .. } => threshold != FailOn::New,
@@ -325,7 +325,7 @@ impl Outcome {
     }
 
     /// Whether it is no loss, and the settings allow it. Most clusters with retries and without idempotence have such an outcome.
-    pub fn is_minor(&self) -> bool {
+    pub(crate) fn is_minor(&self) -> bool {
         self.cause.is_allowed() && self.harm != Harm::Lost
     }
 
@@ -340,7 +340,7 @@ impl Outcome {
     }
 
     /// Orders the outcomes of an answer. Of two with the same harm, a bug in a narrow race is the less likely, and then the one with more faults.
-    pub fn rank(&self) -> impl Ord + use<> {
+    pub(crate) fn rank(&self) -> impl Ord + use<> {
         // If the settings let a record vanish, the fix of a bug with the same harm would not help.
         let is_minor = self.is_minor() && self.harm != Harm::ReadThenGone;
         let is_delay = self.harm == Harm::Delayed;

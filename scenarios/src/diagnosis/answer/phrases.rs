@@ -144,12 +144,12 @@ pub(super) fn until(relief: Relief) -> &'static str {
 }
 
 /// Returns `one more crash`.
-pub fn further_crashes(number: u8) -> String {
+pub(crate) fn further_crashes(number: u8) -> String {
     format!("{} more {}", spelled(number), noun(Fault::Kill, number))
 }
 
 /// Returns a fault budget: `up to 2 crashes`. A long list is only counted.
-pub fn budget(faults: &Faults) -> String {
+pub(crate) fn budget(faults: &Faults) -> String {
     const KINDS_NAMED: usize = 4;
     let mut kinds = phrases(faults, |number| number.to_string());
     let of_consumers = faults.consumer_kill.saturating_add(faults.consumer_pause);
@@ -171,7 +171,7 @@ pub(super) fn quorum(scenario: &Scenario) -> Option<String> {
 }
 
 /// Says which field gives a scenario without clients a producer for its first topic.
-pub fn how_to_add_producer(scenario: &Scenario) -> Option<String> {
+pub(crate) fn how_to_add_producer(scenario: &Scenario) -> Option<String> {
     let topic = &scenario.topics.first()?.name;
     Some(format!(
         "To get one, add `clients: [Producer(id: \"p\", topic: {topic:?}, acks: All, records: 2)]` to the file."

@@ -180,7 +180,7 @@ impl Story {
         }
     }
 
-    pub fn of_case(case: &Case, reason: &str) -> Self {
+    pub(crate) fn of_case(case: &Case, reason: &str) -> Self {
         let case = case.whole();
         let (decisions, subject) = (&case.found.decisions, &case.found.violation.failure.about);
         Self::of(
@@ -205,7 +205,7 @@ impl Story {
     }
 
     /// Adds a sentence at the end.
-    pub fn push(&mut self, sentence: String) {
+    pub(crate) fn push(&mut self, sentence: String) {
         self.closing.push(sentence);
     }
 }

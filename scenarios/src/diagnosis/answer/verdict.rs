@@ -46,7 +46,7 @@ pub enum Verdict {
 impl Verdict {
     /// Returns it without a remark on its race.
     #[must_use]
-    pub fn plain(self) -> Self {
+    pub(crate) fn plain(self) -> Self {
         if self == Self::NarrowLoss {
             Self::Harm(Harm::Lost)
         } else {

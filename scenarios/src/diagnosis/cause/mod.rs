@@ -64,7 +64,7 @@ pub struct Cause {
 
 impl Cause {
     /// Returns the change that makes the scenario safe, in the form used on cards.
-    pub fn safeguard(&self) -> BTreeMap<String, ConfigValue> {
+    pub(crate) fn safeguard(&self) -> BTreeMap<String, ConfigValue> {
         change(self.rule, self.safe)
     }
 }
@@ -105,7 +105,7 @@ pub struct Diagnosis {
 
 /// Finds the rules whose change removes the violation from a trace. Returns `None` if there is no cause and all rules are the
 /// newest ones, or if [`diagnose`] does.
-pub fn causes(trace: &TraceFile, replayed: &ReplayedTrace<'_>, explanation: &Explanation) -> Option<Causes> {
+pub(crate) fn causes(trace: &TraceFile, replayed: &ReplayedTrace<'_>, explanation: &Explanation) -> Option<Causes> {
     let causes = diagnose(trace, replayed, explanation, Effort::USUAL)?.causes;
     (!causes.found.is_empty() || !causes.older.is_empty()).then_some(causes)
 }
@@ -209,7 +209,7 @@ impl Diagnosis {
 
 impl Causes {
     /// Returns all older rules with their values in the newest release.
-    pub fn all_newest(&self) -> BTreeMap<String, ConfigValue> {
+    pub(crate) fn all_newest(&self) -> BTreeMap<String, ConfigValue> {
         changes_of(&self.older)
     }
 }

@@ -47,12 +47,12 @@ pub struct Proof {
 
 impl Survey<'_> {
     /// Searches all states if that is quick, and adds the outcomes that it meets.
-    pub fn prove(&mut self) -> Option<Proof> {
+    pub(crate) fn prove(&mut self) -> Option<Proof> {
         self.prove_with(&self.open_properties())
     }
 
     /// Whether a quick search of all states shows that no acknowledged record is lost, whichever other properties are violated.
-    pub fn rules_out_losses(&self) -> bool {
+    pub(crate) fn rules_out_losses(&self) -> bool {
         let losses = self.applicable(|name| name == no_acked_loss::ABOUT.name);
         if losses.is_empty() || self.loss().is_some() {
             return false;
@@ -62,7 +62,7 @@ impl Survey<'_> {
     }
 
     /// Whether the scenario is so small that [`prove`](Self::prove) tries it.
-    pub fn may_prove(&self) -> bool {
+    pub(crate) fn may_prove(&self) -> bool {
         self.work_for_proof(&Remaining::of(self.scenario()).built()).is_some()
     }
 
@@ -134,7 +134,7 @@ impl Survey<'_> {
 
     /// Searches all states once more, now with the timeouts that faults cause, and adds the outcomes that it meets. Returns the number
     /// of states if it has seen all, and only the `others` are violated.
-    pub fn prove_with_timeouts(
+    pub(crate) fn prove_with_timeouts(
         &mut self,
         question: &Question<'_>,
         others: &[&str],
@@ -193,7 +193,7 @@ impl Survey<'_> {
     ///
     /// # Panics
     /// If the run does not violate it.
-    pub fn add_trace(&mut self, property: &str, trace: &[Decision<Kafka>]) {
+    pub(crate) fn add_trace(&mut self, property: &str, trace: &[Decision<Kafka>]) {
         let built = Remaining::of(&checking(self.scenario(), &[property])).built();
         self.add_found(shortened(&built, trace, TRIES_MAX));
     }

@@ -34,7 +34,8 @@ use crate::diagnosis::judge::{Judge, Judged};
 use crate::diagnosis::remaining::{NO_PROMISED_LOSS, Remaining};
 
 pub use exact::Proof;
-pub use races::{RaceGoal, RaceLength, Races};
+pub use races::RaceLength;
+pub(crate) use races::{RaceGoal, Races};
 pub use remedy::price_of;
 
 /// The properties that ask for more than Kafka promises, so that the settings can allow their violation.
@@ -49,7 +50,7 @@ pub const ALLOWABLE: [&str; 5] = [
 const EVENTS: u64 = 10_000;
 
 /// Runs one more search with the fixes of the known bugs that were found so far, until the first violation.
-pub type Probe<'p> = &'p dyn Fn(&Remaining, &ClusterSetup) -> RunOutcome;
+pub(crate) type Probe<'p> = &'p dyn Fn(&Remaining, &ClusterSetup) -> RunOutcome;
 
 /// The outcomes of a scenario so far.
 pub struct Survey<'s> {
@@ -104,12 +105,12 @@ impl<'s> Survey<'s> {
     }
 
     #[must_use]
-    pub fn announcing(self, announce: &'s (dyn Fn(&Outcome) + Sync)) -> Self {
+    pub(crate) fn announcing(self, announce: &'s (dyn Fn(&Outcome) + Sync)) -> Self {
         Self { announce, ..self }
     }
 
     #[must_use]
-    pub fn asking(self, also_asked: &'static [Harm]) -> Self {
+    pub(crate) fn asking(self, also_asked: &'static [Harm]) -> Self {
         Self { also_asked, ..self }
     }
 
@@ -123,19 +124,19 @@ impl<'s> Survey<'s> {
     }
 
     /// Runs a turn of a stage. The outcomes and the events of `turn` are attributed to that stage.
-    pub fn during<T>(&mut self, stage: SearchStage, turn: impl FnOnce(&mut Self) -> T) -> T {
+    pub(crate) fn during<T>(&mut self, stage: SearchStage, turn: impl FnOnce(&mut Self) -> T) -> T {
         self.stage = Some(stage);
         let result = turn(self);
         *self.stage_events.entry(stage).or_default() += self.events.swap(0, Ordering::Relaxed);
         result
     }
 
-    pub fn stage_events(&self) -> &StageEvents {
+    pub(crate) fn stage_events(&self) -> &StageEvents {
         &self.stage_events
     }
 
     /// Adds events to the turn that is running.
-    pub fn count(&self, events: u64) {
+    pub(crate) fn count(&self, events: u64) {
         self.events.fetch_add(events, Ordering::Relaxed);
     }
 
@@ -149,12 +150,12 @@ impl<'s> Survey<'s> {
     }
 
     /// Whether a run violates a selected property, and neither the settings nor a known bug explain that.
-    pub fn has_unknown_violation(&self) -> bool {
+    pub(crate) fn has_unknown_violation(&self) -> bool {
         let is_new = |outcome: &Outcome| outcome.cause == Cause::New;
         self.outcomes.iter().any(is_new) && self.selected_violations().any(|judged| judged.known.is_none())
     }
 
-    pub fn has_searched_few_delays(&self) -> bool {
+    pub(crate) fn has_searched_few_delays(&self) -> bool {
         self.has_searched_few_delays
     }
 
@@ -219,7 +220,7 @@ impl<'s> Survey<'s> {
     }
 
     /// Adds one of the [`selected_violations`](Self::selected_violations), unless an outcome that counts has its run.
-    pub fn add_selected(&mut self, judged: &Judged) {
+    pub(crate) fn add_selected(&mut self, judged: &Judged) {
         let decisions = &judged.case.found.decisions;
         let has_run = |outcome: &Outcome| outcome.case.iter().any(|case| case.found.decisions == *decisions);
         if !self.outcomes.iter().any(|outcome| outcome.counts() && has_run(outcome)) {
@@ -228,7 +229,7 @@ impl<'s> Survey<'s> {
     }
 
     /// Shrinks and adds a violation in the cluster of the scenario, whichever property it has.
-    pub fn add_found(&mut self, found: Found) {
+    fn add_found(&mut self, found: Found) {
         self.add(&self.judged(found, self.scenario()));
     }
 
@@ -288,7 +289,7 @@ impl<'s> Survey<'s> {
     }
 
     /// Runs a probe for these properties again and again, each time past what it has found.
-    pub fn search_with(&mut self, mut properties: Vec<&'static str>, probe: Probe<'_>) {
+    pub(crate) fn search_with(&mut self, mut properties: Vec<&'static str>, probe: Probe<'_>) {
         let mut remaining = Remaining::of(self.scenario());
         while !properties.is_empty() && !(self.judge.is_stopped)() {
             remaining.scenario = checking(&remaining.scenario, &properties);
@@ -317,17 +318,17 @@ impl<'s> Survey<'s> {
     }
 
     /// Looks for records that are lost, duplicated, reordered, or gone after they were read.
-    pub fn search_for_harms(&mut self) {
+    pub(crate) fn search_for_harms(&mut self) {
         self.search_for(self.open_properties(), EVENTS);
     }
 
     /// Like [`search_for_harms`](Self::search_for_harms), but only for lost records.
-    pub fn search_for_losses(&mut self) {
+    pub(crate) fn search_for_losses(&mut self) {
         self.search_for(self.open_losses(), EVENTS);
     }
 
     /// Returns the open properties that are about lost records.
-    pub fn open_losses(&self) -> Vec<&'static str> {
+    pub(crate) fn open_losses(&self) -> Vec<&'static str> {
         let mut properties = self.open_properties();
         properties.retain(|name| Harm::of(name) == Harm::Lost);
         properties
@@ -335,7 +336,7 @@ impl<'s> Survey<'s> {
 
     /// Looks for the harms behind the promises that the scenario does not select. An invariant breaks long before a record is lost,
     /// so it leads the way.
-    pub fn search_for_other_promises(&mut self) {
+    pub(crate) fn search_for_other_promises(&mut self) {
         let all = Scenario {
             properties: Vec::new(),
             ..self.scenario().clone()
@@ -346,7 +347,7 @@ impl<'s> Survey<'s> {
     }
 
     /// Returns the runs so far that violate a selected property, those of the worst outcomes first.
-    pub fn selected_violations(&self) -> impl Iterator<Item = Judged> {
+    pub(crate) fn selected_violations(&self) -> impl Iterator<Item = Judged> {
         let mut outcomes: Vec<&Outcome> = self.outcomes.iter().collect();
         outcomes.retain(|outcome| outcome.further_crashes == 0);
         outcomes.sort_by_key(|outcome| outcome.rank());

@@ -44,14 +44,14 @@ pub struct RaceLength([u64; 3]);
 
 impl RaceLength {
     /// For the question that the user has asked.
-    pub const MAIN: Self = Self([175_000, 375_000, 975_000]);
+    const MAIN: Self = Self([175_000, 375_000, 975_000]);
     const ALL_CAUSES: Self = Self([375_000, 375_000, 975_000]);
     /// For a question beside it, which deserves a long search only if a loss is near.
     pub const THOROUGH: Self = Self([EVENTS_OF_SHORT_SEARCH, 175_000, 975_000]);
     /// For the bug behind an allowed loss.
     pub(super) const CONFIRMING: Self = Self([EVENTS_OF_SHORT_SEARCH, 175_000, 175_000]);
     /// For a variant of the question, such as one with other settings.
-    pub const SHORT: Self = Self([EVENTS_OF_SHORT_SEARCH; 3]);
+    pub(crate) const SHORT: Self = Self([EVENTS_OF_SHORT_SEARCH; 3]);
     /// For a loss that is known, but with one fault less.
     pub(super) const SIMPLIFYING: Self = Self([EVENTS_OF_FIRST_ROUND, EVENTS_OF_FIRST_ROUND, EVENTS_OF_SHORT_SEARCH]);
 }
@@ -109,7 +109,12 @@ impl Races<'_> {
 }
 
 impl<'s> Survey<'s> {
-    pub fn begin_races<'r>(&self, goal: RaceGoal, jobs: usize, is_stopped: &'r (dyn Fn() -> bool + Sync)) -> Races<'r> {
+    pub(crate) fn begin_races<'r>(
+        &self,
+        goal: RaceGoal,
+        jobs: usize,
+        is_stopped: &'r (dyn Fn() -> bool + Sync),
+    ) -> Races<'r> {
         let config = Remaining::of(self.scenario()).built().config;
         let replicas = config
             .partitions
@@ -140,7 +145,7 @@ impl<'s> Survey<'s> {
     }
 
     /// Runs further rounds, as long as all rounds together stay within `allowance` events. Returns whether they have reached their goal.
-    pub fn resume_races(&mut self, races: &mut Races<'_>, allowance: u64) -> bool {
+    pub(crate) fn resume_races(&mut self, races: &mut Races<'_>, allowance: u64) -> bool {
         loop {
             let (limit, first) = (self.limit_of(races), races.next_round);
             let (mut end, mut allowed) = (first, races.allowed);
@@ -268,7 +273,7 @@ impl<'s> Survey<'s> {
     }
 
     /// Draws the conclusions from rounds that have ended: an incomplete ISR behind a flaw, and the known bugs that they may have missed.
-    pub fn conclude_races(&mut self, races: &Races<'_>) {
+    pub(crate) fn conclude_races(&mut self, races: &Races<'_>) {
         self.search_for_incomplete_isr(races);
         self.note_bugs_within_reach();
     }
@@ -305,7 +310,7 @@ impl<'s> Survey<'s> {
     }
 
     /// If no follower can lag in the scenario, searches whether lag alone would turn its faults into a loss.
-    pub fn try_lagging_followers(&mut self) {
+    pub(crate) fn try_lagging_followers(&mut self) {
         let config = Remaining::of(self.scenario()).built().config;
         let is_assumed = assumptions_of(self.scenario(), &config).contains(&Assumption::FollowersKeepUp);
         if self.loss().is_some() || !is_assumed || !can_allow_loss(&config) {

@@ -109,7 +109,7 @@ fn price((key, value): &Change, scenario: &Scenario) -> Option<&'static str> {
 
 impl Survey<'_> {
     /// Returns a change that prevents an outcome, if a search confirms one.
-    pub fn remedy(&self, outcome: &Outcome) -> Option<Remedy> {
+    pub(crate) fn remedy(&self, outcome: &Outcome) -> Option<Remedy> {
         // Other settings would change the steps before the search, and a release does not undo a changed rule.
         let is_plain =
             self.scenario().prelude.is_none() && (outcome.cause.is_allowed() || self.scenario().switches.is_empty());

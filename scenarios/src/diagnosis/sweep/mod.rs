@@ -6,7 +6,7 @@
 //! | `compare` | the searches of one cell |
 
 mod cells;
-pub(crate) mod compare;
+mod compare;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;

@@ -34,7 +34,7 @@ pub enum Kind {
 
 impl Kind {
     /// Returns the name that `error[...]` shows.
-    pub fn name(self) -> &'static str {
+    fn name(self) -> &'static str {
         match self {
             Kind::Usage => "usage",
             Kind::Scenario => "scenario",

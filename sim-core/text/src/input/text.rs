@@ -68,12 +68,12 @@ impl From<&str> for Text {
 }
 
 /// Returns the names of the placeholders in order.
-pub fn placeholders(template: &str) -> Vec<&str> {
+pub(crate) fn placeholders(template: &str) -> Vec<&str> {
     pieces(template).into_iter().filter_map(|(_, name)| name).collect()
 }
 
 /// Replaces the placeholders. A placeholder without a value stays as it is. Values may contain braces.
-pub fn fill(template: &str, args: &[(&'static str, String)]) -> String {
+fn fill(template: &str, args: &[(&'static str, String)]) -> String {
     let mut out = String::new();
     for (literal, name) in pieces(template) {
         out.push_str(literal);

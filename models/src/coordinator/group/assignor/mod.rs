@@ -62,7 +62,7 @@ impl Assignor {
     }
 
     /// Returns true if members keep their partitions during a rebalance.
-    pub fn is_cooperative(self) -> bool {
+    pub(crate) fn is_cooperative(self) -> bool {
         self == Self::CooperativeSticky
     }
 

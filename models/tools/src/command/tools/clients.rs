@@ -13,7 +13,7 @@ pub const RECORDS_MAX: u64 = 100_000;
 
 /// The properties of a client that a file and flags set.
 #[derive(Clone, Debug, PartialEq, Eq, Args)]
-pub struct ClientProperties {
+pub(crate) struct ClientProperties {
     /// A property of the client, as name=value.
     #[arg(long, value_parser = values::setting, visible_aliases = ["producer-property", "consumer-property"])]
     command_property: Vec<(String, String)>,

@@ -25,7 +25,8 @@ use sim_tools::tools::view::{PartitionView, TopicView};
 use crate::import::replicas;
 use crate::table::{allows_unclean, rows};
 use decide::Controller;
-pub use outage::{LeaderlessPartition, ShutdownKind};
+pub use outage::LeaderlessPartition;
+use outage::ShutdownKind;
 
 /// A broker that brings a leader back.
 #[derive(Clone, Debug, PartialEq, Eq)]

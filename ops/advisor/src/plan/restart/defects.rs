@@ -55,12 +55,3 @@ pub fn triggered_defects(rules: &RulesInForce, layout: &Layout, plan: &Plan) -> 
         .filter(|one| one.defect.is_unfixed(rules) && (one.applies)(layout, plan));
     found.map(|one| (one.defect, one.advice)).collect()
 }
-
-/// Like [`triggered_defects`], for a new cluster of a preset. Returns each advice with its page in `docs/findings`.
-pub fn defects(preset: &str, layout: &Layout, plan: &Plan) -> Vec<(&'static str, &'static str)> {
-    let rules = models::rules::preset(preset).map(RulesInForce::of_preset);
-    let found = rules.iter().flat_map(|rules| triggered_defects(rules, layout, plan));
-    found
-        .map(|(defect, advice)| (advice, defect.page.trim_start_matches("docs/findings/")))
-        .collect()
-}

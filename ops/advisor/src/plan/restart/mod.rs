@@ -33,7 +33,7 @@ use limits::{Limits, RequiredIsr};
 use rounds::{Group, distribute};
 
 pub use advice::{Advice, Change};
-pub use defects::{defects, triggered_defects};
+pub use defects::triggered_defects;
 pub use proof::{Proof, prove};
 pub use schedule::{Plan, Reason, Round};
 

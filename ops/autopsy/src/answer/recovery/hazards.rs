@@ -56,7 +56,7 @@ impl Hazards {
     }
 
     /// Returns the brokers that must not start now.
-    pub fn brokers(&self) -> BTreeSet<BrokerId> {
+    pub(crate) fn brokers(&self) -> BTreeSet<BrokerId> {
         let started = self.0.keys().flat_map(|hazard| match hazard {
             Hazard::ShorterLog { started, .. } => std::slice::from_ref(started),
             Hazard::LastKnownLeader { started, .. } => started,
@@ -64,7 +64,7 @@ impl Hazards {
         started.copied().collect()
     }
 
-    pub fn warnings(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn warnings(&self) -> impl Iterator<Item = String> {
         self.0.iter().map(|(hazard, partitions)| match hazard {
             Hazard::ShorterLog { started, is_damaged } => format!(
                 "Keep broker {started} stopped for now: it can be elected for {}, and the others would cut their logs to its length.{}",

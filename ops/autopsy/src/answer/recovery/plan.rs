@@ -91,7 +91,7 @@ impl Plan {
             .collect()
     }
 
-    pub fn ends_with_quorum(&self, situation: &Situation<'_>) -> bool {
+    pub(crate) fn ends_with_quorum(&self, situation: &Situation<'_>) -> bool {
         situation.has_quorum() || self.steps.iter().any(|step| step.brings_quorum)
     }
 
@@ -136,7 +136,7 @@ impl Plan {
     }
 
     /// Returns the nodes that start before any step but the change of a setting.
-    pub fn opening(&self) -> &[BrokerId] {
+    pub(crate) fn opening(&self) -> &[BrokerId] {
         let first = self
             .steps
             .iter()
@@ -145,7 +145,7 @@ impl Plan {
     }
 
     /// Returns the brokers that are started, before the repairs, as the best replica of a partition.
-    pub fn leading_starts(&self, situation: &Situation<'_>) -> Vec<BrokerId> {
+    pub(crate) fn leading_starts(&self, situation: &Situation<'_>) -> Vec<BrokerId> {
         let best: BTreeSet<&BrokerId> = situation.subjects.iter().flat_map(Subject::wanted).collect();
         let leading = self.steps.iter().filter(|step| !step.is_repair);
         leading
@@ -156,7 +156,7 @@ impl Plan {
     }
 
     /// Returns the running brokers that a step stops or restarts.
-    pub fn stopped(&self, situation: &Situation<'_>) -> BTreeSet<BrokerId> {
+    pub(crate) fn stopped(&self, situation: &Situation<'_>) -> BTreeSet<BrokerId> {
         let touched = self.steps.iter().flat_map(|step| match &step.action {
             Action::Stop(id) => std::slice::from_ref(id),
             _ => step.started(),
@@ -165,7 +165,7 @@ impl Plan {
     }
 
     /// Returns the subjects that get an unclean election, or for which no harmless step was found.
-    pub fn forced(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn forced(&self) -> impl Iterator<Item = usize> {
         let elected = self.steps.iter().flat_map(|step| match &step.action {
             Action::Elect(subjects) => &subjects[..],
             _ => &[],
@@ -175,7 +175,7 @@ impl Plan {
 }
 
 impl Step {
-    pub fn started(&self) -> &[BrokerId] {
+    pub(crate) fn started(&self) -> &[BrokerId] {
         if let Action::Start(nodes) = &self.action {
             nodes
         } else {

@@ -53,7 +53,7 @@ pub(super) enum Harm {
 }
 
 impl Harm {
-    pub fn subject(&self) -> Option<usize> {
+    pub(crate) fn subject(&self) -> Option<usize> {
         match self {
             Self::Elects(at, ..) | Self::TakesOffline(at) | Self::RefusesWrites(at) | Self::Fails(at) => Some(*at),
             Self::EndsQuorum | Self::MayEndQuorum => None,
@@ -78,7 +78,7 @@ pub(super) struct Rehearsal<'r> {
 }
 
 impl<'r> Rehearsal<'r> {
-    pub fn begin(situation: &'r Situation<'r>) -> Self {
+    pub(crate) fn begin(situation: &'r Situation<'r>) -> Self {
         let has_vote = |id: &BrokerId| {
             // The controller in a process can work while its broker is fenced, and an observer runs without a vote.
             let is_missing = situation.quorum.is_some_and(|quorum| quorum.missing.contains(id));
@@ -102,12 +102,12 @@ impl<'r> Rehearsal<'r> {
         }
     }
 
-    pub fn runs(&self, id: BrokerId) -> bool {
+    pub(crate) fn runs(&self, id: BrokerId) -> bool {
         self.running.contains(&id)
     }
 
     /// Returns the number of voters that a majority lacks.
-    pub fn missing_votes(&self) -> usize {
+    pub(crate) fn missing_votes(&self) -> usize {
         (self.situation.voters().len() / 2 + 1).saturating_sub(self.voting.len())
     }
 
@@ -116,35 +116,35 @@ impl<'r> Rehearsal<'r> {
     }
 
     /// Whether a replica is on a running broker, in a log directory that works.
-    pub fn is_live(&self, at: usize, id: BrokerId) -> bool {
+    pub(crate) fn is_live(&self, at: usize, id: BrokerId) -> bool {
         self.expected(at).all(|variant| variant.is_live(id))
     }
 
     /// Returns the brokers that lead a partition in any variant.
-    pub fn leaders(&self, at: usize) -> BTreeSet<BrokerId> {
+    pub(crate) fn leaders(&self, at: usize) -> BTreeSet<BrokerId> {
         self.expected(at).filter_map(Variant::leader).collect()
     }
 
-    pub fn is_led(&self, at: usize) -> bool {
+    pub(crate) fn is_led(&self, at: usize) -> bool {
         self.expected(at).all(|variant| variant.leader().is_some())
     }
 
-    pub fn in_sync_count(&self, at: usize) -> usize {
+    pub(crate) fn in_sync_count(&self, at: usize) -> usize {
         self.expected(at).map(Variant::in_sync_count).min().unwrap_or(0)
     }
 
-    pub fn accepts_writes(&self, at: usize) -> bool {
+    pub(crate) fn accepts_writes(&self, at: usize) -> bool {
         self.is_led(at) && self.in_sync_count(at) >= self.situation.subjects[at].min_isr
     }
 
-    pub fn may_elect_uncleanly(&self, at: usize) -> bool {
+    pub(crate) fn may_elect_uncleanly(&self, at: usize) -> bool {
         self.variants[at]
             .iter()
             .any(|variant| variant.unclean == UncleanElection::Allowed)
     }
 
     /// Plays a step, and returns all its harms. A partition that is harmed keeps its earlier state.
-    pub fn play(&mut self, action: &Action) -> Vec<Harm> {
+    pub(crate) fn play(&mut self, action: &Action) -> Vec<Harm> {
         let command = |rehearsal: &mut Self, at: usize, input: Input| {
             let mut outcomes = Outcomes::default();
             for variant in rehearsal.variants[at].iter() {
@@ -176,7 +176,7 @@ impl<'r> Rehearsal<'r> {
         }
     }
 
-    pub fn turn_off(&mut self, at: usize) {
+    pub(crate) fn turn_off(&mut self, at: usize) {
         let mut variants = self.variants[at].to_vec();
         for variant in &mut variants {
             variant.unclean = UncleanElection::Refused;
@@ -186,14 +186,14 @@ impl<'r> Rehearsal<'r> {
     }
 
     /// Gives stopped replicas a copy of the best log.
-    pub fn replace_logs(&mut self, at: usize, replicas: &[BrokerId]) {
+    pub(crate) fn replace_logs(&mut self, at: usize, replicas: &[BrokerId]) {
         for variant in Rc::make_mut(&mut self.variants[at]) {
             variant.fit.extend(replicas.iter().copied());
         }
     }
 
     /// Returns what the start of these nodes can do to one partition, once the quorum works.
-    pub fn outcomes_of_start(&self, at: usize, nodes: &[BrokerId]) -> Outcomes {
+    pub(crate) fn outcomes_of_start(&self, at: usize, nodes: &[BrokerId]) -> Outcomes {
         let replicas = &self.situation.subjects[at].state.replicas;
         let started = nodes.iter().filter(|id| replicas.contains(id));
         self.race(at, &started.map(|id| self.registration(at, *id)).collect::<Vec<_>>())

@@ -113,23 +113,23 @@ impl<'h> Subject<'h> {
     /// Whether a replica cannot lead because of its log directory.
     ///
     /// A table shows only that a running replica is not elected. If its log is damaged, it may have a new disk, and be elected next.
-    pub fn has_failed_directory(&self, id: BrokerId) -> bool {
+    pub(crate) fn has_failed_directory(&self, id: BrokerId) -> bool {
         let may_be_new = self.entry.partition.passed_over.contains(&id) && self.unfit.contains_key(&id);
         self.entry.has_failed_directory(id) && !may_be_new
     }
 
     /// Returns the replicas of which one should become its leader. Empty if it has one, or if that cannot be chosen yet.
-    pub fn wanted(&self) -> &[BrokerId] {
+    pub(crate) fn wanted(&self) -> &[BrokerId] {
         if let Need::Leader(best) = &self.need { best } else { &[] }
     }
 
     /// Whether it has no leader, and the setting is known to allow the election of a replica that may lack records.
-    pub fn is_exposed(&self) -> bool {
+    pub(crate) fn is_exposed(&self) -> bool {
         self.unclean == Some(true) && self.need != Need::Nothing && self.best.len() < self.state.replicas.len()
     }
 
     /// Whether the files are not enough to choose its leader.
-    pub fn is_undecided(&self) -> bool {
+    pub(crate) fn is_undecided(&self) -> bool {
         matches!(self.need, Need::Logs(_) | Need::RecoveryPoints(_) | Need::Processes(_))
     }
 }
@@ -193,7 +193,12 @@ pub(in crate::answer) struct Situation<'h> {
 }
 
 impl<'h> Situation<'h> {
-    pub fn new(history: &'h History, quorum: Option<&'h Quorum>, nodes: &[Node], subjects: Vec<Subject<'h>>) -> Self {
+    pub(crate) fn new(
+        history: &'h History,
+        quorum: Option<&'h Quorum>,
+        nodes: &[Node],
+        subjects: Vec<Subject<'h>>,
+    ) -> Self {
         let has_quorum = !quorum.is_some_and(Quorum::is_down);
         let served = subjects.iter().filter(|subject| subject.need == Need::Nothing);
         let in_sync: BTreeSet<BrokerId> = served.flat_map(|subject| &subject.state.isr).copied().collect();

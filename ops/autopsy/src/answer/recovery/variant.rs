@@ -54,7 +54,7 @@ pub(super) struct Outcomes {
 
 impl Variant {
     /// Returns each combination of the eligible replicas, the running brokers and the settings that the files allow.
-    pub fn all(situation: &Situation<'_>, subject: &Subject<'_>) -> Vec<Self> {
+    pub(crate) fn all(situation: &Situation<'_>, subject: &Subject<'_>) -> Vec<Self> {
         let (state, history) = (subject.state, situation.history);
         let running = brokers_where(&state.replicas, |id| {
             situation.runs(*id) && !subject.has_failed_directory(*id)
@@ -110,20 +110,20 @@ impl Variant {
     }
 
     /// Returns the leader, if it runs.
-    pub fn leader(&self) -> Option<BrokerId> {
+    pub(crate) fn leader(&self) -> Option<BrokerId> {
         self.state.leader.filter(|id| self.is_live(*id))
     }
 
-    pub fn is_live(&self, id: BrokerId) -> bool {
+    pub(crate) fn is_live(&self, id: BrokerId) -> bool {
         self.live.contains(&id)
     }
 
-    pub fn in_sync_count(&self) -> usize {
+    pub(crate) fn in_sync_count(&self) -> usize {
         self.state.isr.iter().filter(|id| self.is_live(**id)).count()
     }
 
     /// Whether a leader runs, and no session is about to expire.
-    pub fn is_settled(&self) -> bool {
+    pub(crate) fn is_settled(&self) -> bool {
         self.leader().is_some() && self.unnoticed.is_empty()
     }
 }
@@ -189,7 +189,7 @@ pub(super) struct Controller<'c> {
 
 impl Controller<'_> {
     /// Plays the arrivals, and the expiry of each session whose process has ended, in every order.
-    pub fn race(&self, start: &Variant, arrivals: &[Arrival], outcomes: &mut Outcomes) {
+    pub(crate) fn race(&self, start: &Variant, arrivals: &[Arrival], outcomes: &mut Outcomes) {
         let expiries = start.unnoticed.iter().map(|id| Arrival::Fence(*id));
         let mut open = vec![(
             start.clone(),
@@ -225,7 +225,7 @@ impl Controller<'_> {
     }
 
     /// Plays a command of the operator.
-    pub fn command(&self, start: &Variant, input: &Input, outcomes: &mut Outcomes) {
+    pub(crate) fn command(&self, start: &Variant, input: &Input, outcomes: &mut Outcomes) {
         if *input == Input::Force && start.state.leader.is_some() {
             // Kafka: `ELECTION_NOT_NEEDED`.
             return self.race(start, &[], outcomes);

@@ -321,7 +321,7 @@ impl Client {
     }
 
     /// Returns the number of records that the application of such a producer sends at once.
-    pub fn burst(&self) -> u32 {
+    pub(crate) fn burst(&self) -> u32 {
         match self {
             Client::KafkaProducer { burst, .. } => burst.unwrap_or(1),
             Client::Idempotent { in_flight, .. } => in_flight.unwrap_or(IN_FLIGHT_MAX),
@@ -330,7 +330,7 @@ impl Client {
     }
 
     /// Returns true if a search has the client among its applications, with several requests in flight.
-    pub fn is_pipelined(&self) -> bool {
+    pub(crate) fn is_pipelined(&self) -> bool {
         matches!(self, Client::Idempotent { .. })
     }
 

@@ -181,7 +181,7 @@ impl Unit {
 
     /// Returns the end of the sentence "expected ..." if the value is invalid. Kafka parses every value from text, so a
     /// number in quotes is valid.
-    pub fn refusal(self, value: &ConfigValue) -> Option<String> {
+    pub(crate) fn refusal(self, value: &ConfigValue) -> Option<String> {
         let text = value.to_string();
         match self {
             Unit::Millis(min) => number(&text, min, i64::MAX, "milliseconds"),
@@ -308,7 +308,7 @@ impl Setting {
     }
 
     /// Returns true if this is the name of the setting, at the topic or at the broker.
-    pub fn is_called(&self, name: &str) -> bool {
+    pub(crate) fn is_called(&self, name: &str) -> bool {
         self.name == name || self.broker_name == Some(name)
     }
 }

@@ -26,9 +26,9 @@ use crate::scenario::schema::Scenario;
 pub use cluster::needed_plane;
 pub(super) use finding::error;
 use finding::warning;
-pub use finding::{Finding, Point};
+pub(crate) use finding::{Finding, Point};
 use judge::{Judge, meant, name_list, node_list};
-pub use limits::{BROKERS_MAX, CONTROLLERS_MAX, ELEMENTS_MAX, EVENTS_MAX, PARTITIONS_MAX, REPLICAS_MAX};
+pub use limits::{BROKERS_MAX, CONTROLLERS_MAX, PARTITIONS_MAX};
 pub use topics::is_topic_name;
 
 /// The warning about a file with `earlier_model: true`.
@@ -36,7 +36,7 @@ pub(crate) const EARLIER_MODEL: &str = "`earlier_model` has no effect: every run
 
 /// Returns all errors and warnings of a scenario. If the scenario exceeds a limit, returns only that error. `gaps` lists the
 /// parts that could not be parsed.
-pub fn validate(scenario: &Scenario, names: &Names<'_>, gaps: &Gaps) -> Vec<Finding> {
+pub(crate) fn validate(scenario: &Scenario, names: &Names<'_>, gaps: &Gaps) -> Vec<Finding> {
     let limits = limits::check(scenario);
     if !limits.is_empty() {
         return limits;

@@ -57,11 +57,6 @@ impl Cause {
         )
     }
 
-    /// Returns the row `cause`.
-    pub fn lines(&self) -> Vec<Line> {
-        vec![Line::Prose("cause", self.sentence() + &self.reference())]
-    }
-
     /// Returns the command that describes a bug, as the end of a sentence.
     fn reference(&self) -> String {
         match self {

@@ -26,7 +26,7 @@ impl Answer {
     }
 
     /// Whether it claims that no record is lost, as far as it has searched.
-    pub fn denies_losses(&self) -> bool {
+    pub(crate) fn denies_losses(&self) -> bool {
         let is_searched = matches!(self.extent, Extent::AllStates(_) | Extent::Sample(_));
         is_searched && self.watched.contains(&Harm::Lost) && !self.outcomes.iter().any(Outcome::is_loss)
     }

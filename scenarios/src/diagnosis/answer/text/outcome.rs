@@ -81,7 +81,7 @@ impl Outcome {
     }
 
     /// Like [`event`](Self::event), without the first word.
-    pub fn happening(&self) -> String {
+    pub(crate) fn happening(&self) -> String {
         let what = match (self.relief, self.kept()) {
             (Some(relief), _) => format!("{}. That lasts {}", self.reason, phrases::until(relief)),
             (None, Some(Kept::Acknowledged)) => format!("{} was acknowledged, and is gone", self.subject),
