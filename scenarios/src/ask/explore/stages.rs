@@ -2,7 +2,7 @@
 
 use std::iter::successors;
 
-use checker::properties::Harm;
+use checker::properties::{Harm, no_acked_loss, no_committed_loss};
 use sim_formats::build::Refusal;
 
 use super::seeds::Seeds;
@@ -59,6 +59,19 @@ fn events_after_each_turn() -> impl Iterator<Item = u64> {
     })
 }
 
+/// Whether the question is only about lost records, which the races find much sooner than the seeds.
+fn is_about_losses(search: &Search<'_>) -> bool {
+    let properties = property_names(search.built);
+    let expected = &search.question.expected;
+    // The races do not check the losses of a single mechanism, such as tiered storage.
+    let is_expected = |name: &&str| properties.contains(name) && expected.accepts(name);
+    let can_find_expected = [no_acked_loss::ABOUT.name, no_committed_loss::ABOUT.name]
+        .iter()
+        .any(is_expected);
+
+    properties.iter().all(|name| Harm::of(name) == Harm::Lost) && (can_find_expected || !expected.expects_violation())
+}
+
 /// The progress of all stages between two turns.
 struct Stages<'s> {
     search: &'s Search<'s>,
@@ -66,7 +79,6 @@ struct Stages<'s> {
     races: Races<'s>,
     seeds: Seeds<'s>,
     proof: Option<Proof>,
-    /// Whether all selected properties are about lost records, which the races find much sooner than the seeds.
     is_about_losses: bool,
     race_goal: RaceGoal,
     are_races_done: bool,
@@ -86,7 +98,6 @@ impl<'s> Stages<'s> {
         } else {
             search.race_goal()
         };
-        let properties = property_names(search.built);
 
         Self {
             search,
@@ -94,7 +105,7 @@ impl<'s> Stages<'s> {
             survey,
             seeds: Seeds::new(search),
             proof: None,
-            is_about_losses: properties.iter().all(|name| Harm::of(name) == Harm::Lost),
+            is_about_losses: is_about_losses(search),
             race_goal,
             are_races_done: false,
             are_seeds_done: false,
