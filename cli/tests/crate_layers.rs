@@ -1,68 +1,89 @@
-//! Checks that each crate imports only from the layers below its own, that it has a reason to be a crate, and that no
+//! Checks that each crate imports only from its own layer and from earlier ones, that it has a reason to be a crate, and that no
 //! command imports another one.
 
 use crate::import_circles::{Graph, files_of, graph_of_texts};
 use crate::repository::{files, read};
 
-/// The folders of the crates, from the lowest layer to the highest. ARCHITECTURE.md shows the same layers.
-const LAYERS: &[&[&str]] = &[
-    &["sim-core", "crates/http"],
-    &["models", "checker/search", "sim-core/text"],
-    &["checker/specs", "models/tools"],
-    &["crates/storage"],
-    &["checker"],
-    &["checker/explorer", "scenarios/formats", "crates/stream"],
-    &["scenarios/cluster", "scenarios/steps"],
-    &["autopsy", "crates/diagnosis", "real/conform", "scenarios/shell"],
-    &["ops/advisor", "real/classes"],
-    &["wire", "real", "scenarios"],
-    &["page", "kafka-sim-test", "ops/live"],
-    &["cli", "benches", "book/reference", ".ci/unit-tests"],
+/// The folders that contain crates. A crate imports only from its own folder, and from those before it.
+const LAYERS: [&str; 13] = [
+    "sim-core",
+    "models",
+    "checker",
+    "scenarios",
+    "wire",
+    "kafka-sim-test",
+    "ops",
+    "real",
+    "page",
+    "cli",
+    "benches",
+    "book",
+    ".ci",
 ];
 
-/// The crates in `crates/` with fewer than two importers, and the reason why each is not a module of another crate.
+/// The nested crates with fewer than two importers, and the reason why each is not a module of another crate.
 /// Those at the top need no entry, because users know their names.
 const SINGLE_IMPORTER: &[(&str, &str)] = &[
+    (
+        "ops/autopsy",
+        "it alone needs the packages for archives, and has its own level of optimisation",
+    ),
+    ("ops/live", "it alone needs the packages for TLS, SASL and key stores"),
     (
         "real/conform",
         "the tests of `scenarios` also compare its recordings with the model",
     ),
-    ("ops/live", "it alone needs the packages for TLS, SASL and key stores"),
+    (
+        "book/reference",
+        "it reads the other crates as text, and so builds in seconds",
+    ),
     (".ci/unit-tests", "Cargo has one level of optimisation for each package"),
 ];
 
 #[test]
 fn each_crate_has_a_layer() {
-    let manifests = files("toml");
-    let folders = manifests.iter().filter_map(|path| path.strip_suffix("/Cargo.toml"));
-    for folder in folders {
-        assert!(LAYERS.concat().contains(&folder), "{folder} has no layer");
+    let crates = crates();
+    for manifest in files("toml") {
+        if let Some(folder) = manifest.strip_suffix("/Cargo.toml") {
+            assert!(
+                crates.iter().any(|member| member == folder),
+                "{folder} is no member of the workspace"
+            );
+        }
+    }
+    for folder in &crates {
+        assert!(LAYERS.contains(&top_folder(folder)), "{folder} has no layer");
     }
 }
 
 #[test]
-fn a_crate_imports_only_from_lower_layers() {
-    for (height, layer) in LAYERS.iter().enumerate() {
-        for importer in *layer {
-            for other in LAYERS[height..].concat() {
-                assert!(!imports(importer, other), "{importer} imports {other}");
-            }
+fn a_crate_imports_nothing_from_a_later_layer() {
+    assert!(
+        imports("scenarios/cluster", "checker/explain"),
+        "the manifests are not understood"
+    );
+
+    let crates = crates();
+    let layer = |folder: &str| LAYERS.iter().position(|layer| *layer == top_folder(folder));
+    for importer in &crates {
+        for later in crates.iter().filter(|other| layer(other) > layer(importer)) {
+            assert!(!imports(importer, later), "{importer} imports {later}");
         }
     }
 }
 
-/// `kafka-sim-test` needs only the catalogue of `scenarios`, to name the bug behind a failure.
+/// It lies in a later layer than `models`, so the order of the layers would allow that import.
 #[test]
-fn only_the_users_of_the_catalogue_import_scenarios() {
-    let mut importers = LAYERS.concat();
-    importers.retain(|importer| imports(importer, "scenarios"));
-    assert_eq!(importers, ["page", "kafka-sim-test", "cli"]);
+fn the_exhaustive_search_knows_nothing_of_kafka() {
+    let mut imported = crates();
+    imported.retain(|folder| imports("checker/search", folder));
+    assert_eq!(imported, ["sim-core"]);
 }
 
 #[test]
 fn an_internal_crate_has_a_second_importer_or_another_reason() {
-    let crates = LAYERS.concat();
-    for folder in crates.iter().filter(|folder| folder.starts_with("crates/")) {
+    let crates = crates();
+    for folder in crates.iter().filter(|folder| folder.contains('/')) {
         let importers = crates.iter().filter(|importer| imports(importer, folder)).count();
         let has_reason = SINGLE_IMPORTER.iter().any(|(listed, _)| listed == folder);
         assert_eq!(importers < 2, has_reason, "{folder} has {importers} importers");
@@ -70,16 +91,35 @@ fn an_internal_crate_has_a_second_importer_or_another_reason() {
 }
 
 #[test]
-fn the_architecture_has_a_line_for_each_crate_and_each_folder_at_the_top() {
+fn the_architecture_shows_the_layers_in_order_and_each_readme_names_its_crates() {
     let architecture = read("ARCHITECTURE.md");
-    let documents = files("md");
-    let top_folders = documents.iter().filter_map(|path| Some(path.split_once('/')?.0));
-    for folder in top_folders.filter(|folder| *folder != "crates").chain(LAYERS.concat()) {
-        let has_line = |line: &str| line.starts_with(&format!("| `{folder}` |"));
+    let tree = architecture.split("```").nth(1).expect("the page begins with the tree");
+    let rows = Vec::from_iter(tree.lines().filter_map(|line| Some(line.split_once('/')?.0)));
+
+    let layers = Vec::from_iter(rows.iter().copied().filter(|row| LAYERS.contains(row)));
+    assert_eq!(layers, LAYERS);
+    for document in files("md").iter().filter(|path| path.contains('/')) {
         assert!(
-            architecture.lines().any(has_line),
-            "ARCHITECTURE.md has no line for {folder}"
+            rows.contains(&top_folder(document)),
+            "the tree lacks the folder of {document}"
         );
+    }
+
+    for folder in crates() {
+        let Some((top, nested)) = folder.split_once('/') else {
+            continue;
+        };
+        assert!(
+            rows.contains(&format!("  {nested}").as_str()),
+            "the tree lacks {folder}"
+        );
+        if top != ".ci" {
+            let readme = read(&format!("{top}/README.md"));
+            assert!(
+                readme.contains(&format!("{nested}/")),
+                "{top}/README.md does not name {nested}/"
+            );
+        }
     }
 }
 
@@ -175,11 +215,30 @@ fn imports_of_commands(files: &Graph) -> Vec<String> {
     found
 }
 
+/// Returns the folders of the members of the workspace.
+fn crates() -> Vec<String> {
+    let manifest = read("Cargo.toml");
+    let (_, members) = manifest
+        .split_once("\nmembers = [")
+        .expect("the workspace lists its members");
+    let (members, _) = members.split_once(']').expect("the list ends");
+    members.split('"').skip(1).step_by(2).map(String::from).collect()
+}
+
+fn top_folder(path: &str) -> &str {
+    path.split_once('/').map_or(path, |(top, _)| top)
+}
+
 /// Returns true if the crate in the folder `importer` depends on that in the folder `imported`. Its tests do not count.
 fn imports(importer: &str, imported: &str) -> bool {
+    let manifest = read(&format!("{imported}/Cargo.toml"));
+    let name = manifest.lines().find_map(|line| line.strip_prefix("name = "));
+    let package = name.expect("a package has a name").trim_matches('"');
+
     let manifest = read(&format!("{importer}/Cargo.toml"));
-    let (before_tests, _) = manifest.split_once("[dev-dependencies]").unwrap_or((&manifest, ""));
-    let package = imported.replace("crates/", "sim-");
-    let mut names = before_tests.lines().filter_map(|line| line.split(['.', ' ']).next());
-    names.any(|name| name == package)
+    let tables = manifest.split("\n[").filter_map(|table| table.split_once("]\n"));
+    let mut dependencies = tables
+        .filter(|(heading, _)| heading.ends_with("dependencies") && !heading.ends_with("dev-dependencies"))
+        .flat_map(|(_, rows)| rows.lines());
+    dependencies.any(|row| row.split(['.', ' ']).next() == Some(package))
 }

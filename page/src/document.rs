@@ -14,9 +14,7 @@ use crate::words::release;
 /// Marks a file as a page of this program.
 const GENERATOR: &str = r#"<meta name="generator" content="sim report">"#;
 
-/// The policy of a page that only runs its own program.
-pub(crate) const INERT: &str = "script-src 'unsafe-inline'; form-action 'none'";
-/// The policy of a page with a simulator. It makes no request either.
+/// The policy of a page with a simulator. It makes no request.
 const OFFLINE: &str = "script-src 'unsafe-inline' 'wasm-unsafe-eval'; worker-src blob:; form-action 'none'";
 /// The policy of a page that asks its server.
 const SERVED: &str = "script-src 'unsafe-inline'; connect-src 'self'; form-action 'self'";

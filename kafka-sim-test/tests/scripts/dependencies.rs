@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-const OURS: &str = "checker kafka-sim-test models scenarios sim-cluster sim-core sim-diagnosis sim-explorer sim-formats \
-                    sim-search sim-specs sim-steps sim-storage sim-stream sim-text sim-tools";
+const OURS: &str = "checker kafka-sim-test models scenarios sim-cluster sim-core sim-explain sim-explorer sim-formats \
+                    sim-search sim-specs sim-steps sim-text sim-tools";
 /// Linux needs 86. The other systems have a few more libraries of their own.
 const OTHERS_MAX: usize = if cfg!(target_os = "linux") { 86 } else { 95 };
 

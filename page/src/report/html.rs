@@ -3,8 +3,11 @@
 use serde::Serialize;
 
 use super::data::{Report, Trace};
-use crate::document::{DOM, Document, INERT, LAB, THEME, VIEWER};
+use crate::document::{DOM, Document, LAB, THEME, VIEWER};
 use crate::lesson::Lesson;
+
+/// The policy of a page that only runs its own program.
+const INERT: &str = "script-src 'unsafe-inline'; form-action 'none'";
 
 /// The modules of the program. Each one imports only earlier ones.
 const MODULES: [&str; 10] = [

@@ -21,7 +21,7 @@
 //! | `exceptions` | the exceptions that are no finding |
 //! | [`observed`] | the states of a run after each of its steps |
 //! | [`sentence`], [`narrate`] | the line for a step in a file, and the step with its effects in words |
-//! | [`stream`] | shows these states to the recorder of `sim-stream`, and adds the messages |
+//! | [`stream`] | shows these states to the recorder of `sim-explain`, and adds the messages |
 //! | [`steps`] | writes and plays files of steps without gaps, and asks the model for the same violation |
 //! | [`follow`] | plays a run of the model on the classes, and compares both after each step |
 

@@ -1,6 +1,6 @@
 //! The numbered steps of a bug report, as a file that becomes a trace, and a trace that becomes such a file.
 //!
-//! Each line is a sentence of a closed vocabulary, which stands for a pattern over the values of `sim-stream`. A search finds a run in
+//! Each line is a sentence of a closed vocabulary, which stands for a pattern over the values of `sim-explain`. A search finds a run in
 //! which the lines happen in their order, and inserts steps without faults between them. `docs/steps.md` is the manual.
 //! The tests are in `scenarios/tests/steps/` and `cli/tests/steps.rs`.
 //!

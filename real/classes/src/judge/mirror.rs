@@ -1,4 +1,4 @@
-//! Writes the state of Kafka's classes into the slots of a world, where the properties and `sim-stream` read it.
+//! Writes the state of Kafka's classes into the slots of a world, where the properties and `sim-explain` read it.
 
 use std::ops::Range;
 

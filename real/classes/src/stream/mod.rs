@@ -1,4 +1,4 @@
-//! Shows a run to the recorder of `sim-stream`, which finds the changes and the facts that the viewer draws.
+//! Shows a run to the recorder of `sim-explain`, which finds the changes and the facts that the viewer draws.
 
 mod flights;
 
