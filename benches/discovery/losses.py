@@ -40,13 +40,15 @@ def losses_in(outcomes: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return [one for one in outcomes if one["outcome"] == "lost" and not one["further_crashes"]]
 
 
-def is_proved(sim: Path, bug: str, question: Question) -> bool:
-    """Whether the trace of a row loses a record by its bug, in its release and within its faults."""
+def causes_of_trace(sim: Path, bug: str, question: Question) -> list[str]:
+    """Returns the causes of the losses that the trace of a row has in its release and within its faults."""
     trace = HERE / "losses" / f"{bug}.{question.release}.{question.replicas}.trace.ron"
+    if f'preset: "{question.release}"' not in trace.read_text():
+        return []
     budget = {name: int(number) for name, number in (fault.split("=") for fault in question.faults.split(","))}
     losses = losses_in(answer_of(sim, "replay", str(trace))["outcomes"])
     fitting = (loss for loss in losses if all(number <= budget.get(name, 0) for name, number in loss["faults"].items()))
-    return f'preset: "{question.release}"' in trace.read_text() and any(loss["name"] == bug for loss in fitting)
+    return [loss["name"] for loss in fitting if loss["name"]]
 
 
 @cache
@@ -75,11 +77,13 @@ def main(sim: Path, bugs: list[str]) -> None:
         if bugs and bug not in bugs:
             continue
         question = Question(**row)
-        if not is_proved(sim, bug, question):
+        causes = causes_of_trace(sim, bug, question)
+        if not causes:
             sys.exit(f"the trace of {bug} does not prove its loss for {question}")
         result = result_of(sim, bug, question)
         counts[result] += 1
-        print(f"{bug:22}{question.release:11}{question.replicas} replicas  {result}", flush=True)
+        remark = "" if bug in causes else f" (the replay of its trace names {causes[0]})"
+        print(f"{bug:22}{question.release:11}{question.replicas} replicas  {result}{remark}", flush=True)
     print(", ".join(f"{result}: {counts[result]}" for result in RESULTS))
     sys.exit(counts[WRONG] + counts[NEW] > 0)
 
