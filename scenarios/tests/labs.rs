@@ -87,6 +87,9 @@ fn a_stored_lab_shows_the_current_flag_for_a_release() {
 fn every_folder_with_a_lab_is_on_the_shelf_and_every_scenario_in_it_ships() {
     for folder in fs::read_dir(root().join("labs")).expect("the folder is part of the repository") {
         let folder = folder.expect("it can be listed");
+        if folder.file_name() == "README.md" {
+            continue;
+        }
         let name = format!("labs/{}", folder.file_name().to_string_lossy());
         assert!(ALL.iter().any(|lab| lab.folder == name), "{name} is not on the shelf");
         for inner in fs::read_dir(folder.path()).expect("it is a folder") {
