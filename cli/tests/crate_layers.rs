@@ -24,10 +24,6 @@ const LAYERS: [&str; 13] = [
 /// The nested crates with fewer than two importers, and the reason why each is not a module of another crate.
 /// Those at the top need no entry, because users know their names.
 const SINGLE_IMPORTER: &[(&str, &str)] = &[
-    (
-        "ops/autopsy",
-        "it alone needs the packages for archives, and has its own level of optimisation",
-    ),
     ("ops/live", "it alone needs the packages for TLS, SASL and key stores"),
     (
         "real/conform",

@@ -6,7 +6,7 @@
 //!
 //! ```
 //! use proptest::prelude::*;
-//! use scenarios::arbitrary::{NEWEST_PRESET, Size, scenarios};
+//! use scenarios::arbitrary::{Size, scenarios};
 //! use scenarios::testing::check_seeds;
 //!
 //! proptest! {

@@ -118,8 +118,8 @@ fn a_trace_in_which_one_decision_was_changed() {
         "shrink edited.trace.ron",
         expect![[r#"
             error[replay]: step 9 no longer fits this build
-              recorded  kill broker 1, digest bd65..
-              now       not possible here; possible there: start broker 1, wipe broker 1
+              recorded  kill broker 2, digest 59c1..
+              now       not possible here; possible there: start broker 2, wipe broker 2
               recorded by sim 0.6.0 with rules hw-truncation revision 10; this is 0.6.0 with revision 10
               details differ from step 8 on
               try       sim replay edited.trace.ron --renew
@@ -132,8 +132,8 @@ fn a_trace_in_which_one_decision_was_changed() {
         .find(|line| line.trim_start().starts_with("(5,"))
         .expect("it has a fifth step");
     let nowhere = fetch.replace(
-        "(5,Deliver(Queue(Broker((1)),Broker((3))",
-        "(5,Deliver(Queue(Broker((1)),Broker((2))",
+        "(5,Deliver(Queue(Broker((2)),Broker((1))",
+        "(5,Deliver(Queue(Broker((2)),Broker((3))",
     );
     assert_ne!(fetch, nowhere);
     folder.write("nowhere.trace.ron", text.replace(fetch, &nowhere));
@@ -142,7 +142,7 @@ fn a_trace_in_which_one_decision_was_changed() {
         "shrink nowhere.trace.ron",
         expect![[r#"
             error[replay]: step 5 no longer fits this build
-              recorded  deliver broker 1 -> broker 3 fetch p0: Fetched 0 [m1@0 e0] hw 0, digest 66b0..
+              recorded  deliver broker 2 -> broker 1 fetch p0: Fetch 1, digest e7a9..
               now       not possible here
               recorded by sim 0.6.0 with rules hw-truncation revision 10; this is 0.6.0 with revision 10
               try       sim replay nowhere.trace.ron --renew

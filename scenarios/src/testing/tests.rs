@@ -39,8 +39,11 @@ fn a_failing_seed_is_told_kept_and_repeated() {
     let FailureReason::Violated(finding) = &failed.why else {
         panic!("{failed}")
     };
-    let saved = std::fs::read_dir(&out).unwrap().next().expect("the trace is saved");
-    let path = saved.unwrap().path().display().to_string();
+    let saved = std::fs::read_dir(&out)
+        .expect("the folder is made")
+        .next()
+        .expect("the trace is saved");
+    let path = saved.expect("it can be listed").path().display().to_string();
     let told = failed.to_string();
     assert!(
         told.starts_with("verdict    LOST: ") && told.contains("KIP-101"),

@@ -90,9 +90,8 @@ impl<'s> Modules<'s> {
     /// Returns the folder of a crate of the workspace, such as `models/tools` for `sim_tools`.
     fn crate_folder(&self, name: &str) -> Option<String> {
         let package = name.replace('_', "-");
-        let nested = package.strip_prefix("sim-").map(|rest| format!("/{rest}"));
-        let is_its_folder =
-            |folder: &&str| *folder == package || nested.as_ref().is_some_and(|end| folder.ends_with(end));
+        let nested = format!("/{}", package.trim_start_matches("sim-"));
+        let is_its_folder = |folder: &&str| *folder == package || folder.ends_with(&nested);
         let mut folders = self.sources.keys().filter_map(|path| path.strip_suffix("/src/lib.rs"));
         folders.find(is_its_folder).map(str::to_owned)
     }
