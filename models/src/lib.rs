@@ -20,8 +20,8 @@
 //! | [`decisions`] | elections, reassignment and placement as pure functions |
 //! | [`state`] | values of the slots |
 //! | [`library`] | the rules of client libraries |
-//! | [`replication`], [`broker`], [`client`], [`control`] | handlers |
-//! | [`hosting`], [`application`] | coordinators on the leaders of the internal topics, and their clients |
+//! | [`replication`], `broker`, `client`, `control` | handlers |
+//! | [`hosting`], `application` | coordinators on the leaders of the internal topics, and their clients |
 //! | `migration` | the way from ZooKeeper to KRaft, between the handlers of both control planes |
 //! | `upgrade` | handlers of releases, feature levels and registrations |
 //! | [`world`] | offers, dispatch, the settled start, and the implementation of [`sim_core::Model`] |

@@ -32,7 +32,7 @@ impl Kafka {
     /// Finds the Kafka that `--kafka` names: an unpacked release, a folder of jars, a built checkout, or a version such as `4.4.0`.
     ///
     /// A version never means a folder of that name, because files name versions, and can come with such a folder.
-    /// Maven fetches a version that is not in the [`cache`]. Before that, `progress` gets a line for the user.
+    /// Maven fetches a version that is not in the `cache`. Before that, `progress` gets a line for the user.
     ///
     /// # Errors
     /// If there is no such Kafka, or the JDK or Maven is missing.

@@ -9,7 +9,7 @@
 //! | [`record`] | records notes, repeats recordings, and compares those of two releases |
 //! | [`script`] | writes a shell script that repeats a trace on containers |
 //! | `harness`, `supervisor` | compiles and starts the Java programs of `classes` and `plane`, and exchanges lines with them |
-//! | [`kafka`], `maven`, `checkout` | finds or fetches the jars of a release, and compiles Java sources against them |
+//! | `kafka`, `maven`, `checkout` | finds or fetches the jars of a release, and compiles Java sources against them |
 //! | [`plane`] | compares the decisions of the model with those of Kafka's own classes |
 
 mod cache;

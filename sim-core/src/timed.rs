@@ -127,7 +127,7 @@ impl<'m, M: Model> Timed<'m, M> {
         timed
     }
 
-    /// Moves the world to a larger configuration ([`World::grow`]). The clock, the agenda and all messages in flight stay.
+    /// Moves the world to a larger configuration (`World::grow`). The clock, the agenda and all messages in flight stay.
     pub fn grow(&mut self, larger: Shared<'m, M::Config>)
     where
         M: Grow,

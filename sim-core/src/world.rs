@@ -176,7 +176,7 @@ impl<'m, M: Model> World<'m, M> {
         self.config.clone()
     }
 
-    /// The names of all slots, in ascending order. Slots that [`World::grow`] has added follow in the order of their addition.
+    /// The names of all slots, in ascending order. Slots that `World::grow` has added follow in the order of their addition.
     pub fn slots(&self) -> &[M::Slot] {
         &self.slots
     }

@@ -2,7 +2,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | [`system`] | interface of searchable systems: [`System`], [`Steps`], [`Findings`] |
+//! | `system` | interface of searchable systems: [`System`], [`Steps`], [`Findings`] |
 //! | [`search`] | options and verdicts of a search of any system; liveness |
 //! | [`engine`] | the search itself: threads, fingerprints, checkpoints |
 //! | [`interned`] | any model as a world for [`engine`]: every value has an ID, and every local step runs once |

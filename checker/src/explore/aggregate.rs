@@ -110,7 +110,7 @@ impl Part {
         part
     }
 
-    /// Like [`Part::joined`], for the runs of any source.
+    /// Joins the runs of several parts of the same plan. It repeats the first run with a violation.
     pub fn joined_from(plan: &Plan<'_>, source: &dyn Source, mut runs: Vec<Run>) -> Self {
         runs.sort_by_key(|run| run.at);
         let first = runs.iter().find(|run| run.is_violated).and_then(|run| {

@@ -1,5 +1,5 @@
 //! No two members of a consumer group process the same partition at the same time.
-//! Formula, assumptions and source: [`ABOUT`].
+//! Formula, assumptions and source: `ABOUT`.
 
 use models::Kafka;
 use models::config::Config;

@@ -1,5 +1,5 @@
 //! Each partition that a consumer group reads gets an owner.
-//! Formula, assumptions and source: [`ABOUT`].
+//! Formula, assumptions and source: `ABOUT`.
 
 use models::World;
 use models::config::coordination::Stop;

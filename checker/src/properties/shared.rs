@@ -355,7 +355,7 @@ impl<'w, 'm> Quiet<'w, 'm> {
         ) && !self.cluster().is_unregistered(id, life(self.0, id).epoch)
     }
 
-    /// Whether this broker [is up](Self::is_up), and its replica is not in an offline log directory. With KRaft, that counts only
+    /// Whether this broker is up, and its replica is not in an offline log directory. With KRaft, that counts only
     /// if the metadata has it, because a broker has to report the failure. ZooKeeper does not store it.
     pub fn is_available(&self, id: BrokerId, partition: Partition) -> bool {
         let has_failed =

@@ -1,5 +1,5 @@
 //! Each transaction is committed or aborted.
-//! Formula, assumptions and source: [`ABOUT`].
+//! Formula, assumptions and source: `ABOUT`.
 
 use models::World;
 use models::config::Config;

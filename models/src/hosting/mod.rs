@@ -11,10 +11,10 @@
 //! | `groups` | the requests of members, and the timers that stand for their heartbeats |
 //! | `transactions` | the requests of producers and leaders, and the timers of transactional ids |
 //! | `loading` | the load of a new coordinator |
-//! | [`unloading`] | an unload that needs a ZooKeeper session |
-//! | [`offsets`] | offsets in transactions, and their markers |
+//! | `unloading` | an unload that needs a ZooKeeper session |
+//! | `offsets` | offsets in transactions, and their markers |
 //! | `coordinator` | passes each input to them |
-//! | [`leader`] | a partition with transactions: the verification of batches, and markers |
+//! | `leader` | a partition with transactions: the verification of batches, and markers |
 
 mod coordinator;
 mod groups;

@@ -1,11 +1,11 @@
 //! The rules of Kafka's client libraries, without a broker or a network.
 //!
-//! [`application`](crate::application) applies `subscription`, `numbering` and `transaction` to the slots of a search. A timed run hosts
+//! `application` applies `subscription`, `numbering` and `transaction` to the slots of a search. A timed run hosts
 //! [`consumer`] and [`transactional`], which add the timers and settings of a real library to the same rules.
 //!
 //! | module | job |
 //! |---|---|
-//! | [`subscription`] | the positions of a consumer, and its requests about offsets |
+//! | `subscription` | the positions of a consumer, and its requests about offsets |
 //! | `numbering` | the epoch and the sequence numbers of a producer |
 //! | `transaction` | the requests of a producer to its coordinator |
 //! | [`producer`] | batches, requests in flight, retries and the partitioner, for searches and timed runs |

@@ -269,6 +269,9 @@ impl Log {
     }
 
     /// Returns the batches that the broker counts, from the first one that reaches `from` up to a torn one.
+    ///
+    /// Differs from Kafka: a fetch from the offset of a batch that a power loss has torn returns no records. Kafka returns an error, and the
+    /// follower retries for ever. This can hide an error of a consumer. The follower makes no progress in either.
     pub fn read_from(&self, from: Offset) -> &[Batch] {
         let readable = self.journal.readable();
         &readable[readable.partition_point(|batch| batch.end() <= from)..]

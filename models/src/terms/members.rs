@@ -59,7 +59,7 @@ impl Epoch {
     }
 }
 
-/// Set of member ids, with at most [`NodeSet::MEMBERS_MAX`] elements.
+/// Set of member ids, with at most `NodeSet::MEMBERS_MAX` elements.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct NodeSet(u128);
 

@@ -11,7 +11,7 @@
 //! | [`untrusted`] | the versions and settings that a file may give to a JVM |
 //! | [`version`] | the release to which a build is compared |
 //! | [`cluster`], `changes` | the state that the events describe |
-//! | [`disks`] | the faults of files and log directories |
+//! | `disks` | the faults of files and log directories |
 //! | `clients` | the producers and consumers, which are ours |
 //! | [`action`], `offers` | the steps of a run, and those that are possible in a state |
 //! | `judge` | shows that state to the properties of `checker` |

@@ -73,7 +73,7 @@ impl ObservedRun {
         }
     }
 
-    /// Like [`Run::take`], and keeps the state after each step.
+    /// Like `Run::take`, and keeps the state after each step.
     ///
     /// # Errors
     /// If the JVM fails.

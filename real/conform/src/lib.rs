@@ -1,6 +1,6 @@
 //! Repeats a recording on a simulated cluster, and compares the results cell by cell.
 //!
-//! 1. [`Recording::parse`](sim_formats::recording::Recording::parse) reads the file, [`Preset::of`] returns its preset.
+//! 1. [`Recording::parse`](sim_formats::recording::Recording::parse) reads the file, [`Preset::of`](sim_formats::preset::Preset::of) returns its preset.
 //! 2. [`Hints::of`] takes the random choices from it. [`SimulatedCluster`] makes the same ones. The cluster gets
 //!    only these choices, and the steps with their times.
 //! 3. [`conform`] performs the steps and returns the [`FileReport`]; a [`Report`] prints them all.

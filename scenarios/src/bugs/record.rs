@@ -251,7 +251,7 @@ impl Record {
         prose_list(self.affects.iter().map(Affected::text), "and").replace(" is on and ", " is on, and ") + doubt
     }
 
-    /// Like [`releases_text`](Self::releases_text), with the fix and the remark.
+    /// Like `releases_text`, with the fix and the remark.
     pub fn releases_with_remarks(&self) -> String {
         let fixed = prose_list(self.fixed_in(), "and");
         let fixed = (!fixed.is_empty()).then(|| format!("fixed in {fixed}"));

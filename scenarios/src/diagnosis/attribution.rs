@@ -23,7 +23,7 @@ pub(crate) fn attribute(case: &Case) -> Option<&'static Known> {
     suspects(case).first().copied()
 }
 
-/// Like [`attribute`], but only for the entries that each search goes on past.
+/// Like `attribute`, but only for the entries that each search goes on past.
 pub fn identify(case: &Case) -> Option<&'static Known> {
     attribute(case).filter(|known| known.is_listed)
 }

@@ -72,7 +72,7 @@ pub struct FinalLog {
 pub struct FinalRecord {
     pub offset: i64,
     pub id: u32,
-    /// See [`Content`](crate::judge::history::Content).
+    /// See `Content`.
     pub digest: u64,
     pub key: String,
     pub value: String,

@@ -2,7 +2,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | [`history`] | the actions of each client, as its brokers have seen them |
+//! | `history` | the actions of each client, as its brokers have seen them |
 //! | [`evidence`] | the history, the final logs and groups, and the claims of the user |
 //! | `judges` | one file for each family of mistakes |
 //! | `matching` | relates the records that a program writes to those that it has read or confirmed |

@@ -30,7 +30,7 @@ impl<M: Model> fmt::Display for Numbered<M> {
     }
 }
 
-/// An interned world that any [`Search`](crate::Search) accepts. It does not check properties of quiescent states.
+/// An interned world that any [`Search`](crate::search::Search) accepts. It does not check properties of quiescent states.
 pub struct InternedSystem<'s, 'c, M: Shareable> {
     space: &'s Interned<'c, M>,
     worker: RefCell<Worker<M>>,

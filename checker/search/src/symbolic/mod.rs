@@ -43,7 +43,7 @@ use crate::engine::SearchVerdict;
 pub struct SymbolicOptions {
     /// Maximum estimated memory of the search in bytes.
     pub max_memory: Option<u64>,
-    /// Maximum [`work`](SymbolicProgress::work). A search that reaches it ends with [`MaxStates`](crate::engine::Stopped::MaxStates).
+    /// Maximum [`work`](limits::SymbolicProgress::work). A search that reaches it ends with [`MaxStates`](crate::engine::Stopped::MaxStates).
     pub max_work: Option<u64>,
     /// State properties whose violation is reported, but does not end the search.
     pub tolerated: Vec<&'static str>,
@@ -66,7 +66,7 @@ pub struct SymbolicReport<M: Model> {
     pub tolerated: Vec<(&'static str, Vec<Decision<M>>)>,
     /// The values of the fault budget in whose states no property is violated. The states of the budgets before each are among them.
     pub decided: Vec<M::Value>,
-    /// See [`SymbolicProgress::work`].
+    /// See [`SymbolicProgress::work`](limits::SymbolicProgress::work).
     pub work: u64,
     /// The largest estimated memory in bytes.
     pub memory: u64,

@@ -5,9 +5,9 @@
 //! |---|---|
 //! | [`raft`], [`zab`] | properties and witnesses of the metadata quorum, of the ZooKeeper ensemble |
 //! | [`rule_tests`] | each rule, with a world in which a property fails without it |
-//! | [`liveness`] | liveness of the metadata quorum |
-//! | [`model`] | one search, and its counterexample in words |
-//! | [`sampling`] | random runs |
+//! | `liveness` | liveness of the metadata quorum |
+//! | `model` | one search, and its counterexample in words |
+//! | `sampling` | random runs |
 
 mod answer;
 mod checks;

@@ -1,5 +1,5 @@
 //! An unclean election of a tiered partition loses no record below the elected replica's log end.
-//! Formula, assumptions and source: [`ABOUT`].
+//! Formula, assumptions and source: `ABOUT`.
 
 use models::Kafka;
 use models::config::Config;
@@ -20,7 +20,7 @@ pub(crate) const ABOUT: About = About {
     korean: "계층형 파티션의 언클린 선출은 선출된 복제본의 로그 끝보다 앞에 있는 레코드를 잃지 않는다.",
 };
 
-/// See [`ABOUT`].
+/// See `ABOUT`.
 pub struct UncleanBounded;
 
 impl Property<Kafka> for UncleanBounded {

@@ -4,11 +4,11 @@
 //! | module | content |
 //! |---|---|
 //! | [`rules`] | switches |
-//! | [`message`] | messages between members, and the entries of the log |
-//! | [`slots`] | values of the slots, and the footprints of the handlers |
-//! | [`log`], [`member`] | state of a member on disk and in memory |
+//! | [`message::raft`](crate::message::raft) | messages between members, and the entries of the log |
+//! | `slots` | values of the slots, and the footprints of the handlers |
+//! | `log`, [`member`] | state of a member on disk and in memory |
 //! | `election`, `replication`, `reconfig`, `process` | handlers |
-//! | [`machine`], [`controller`] | the state machine that applies the log, and its handlers |
+//! | `machine`, `controller` | the state machine that applies the log, and its handlers |
 //! | `model`, `step` | offers and dispatch |
 //! | [`ledger`] | facts and the ledger that records them |
 //! | [`settle`] | the settled quorum that a run starts from |

@@ -3,14 +3,14 @@
 //!
 //! | module | content |
 //! |---|---|
-//! | [`rules`] | switches |
-//! | [`message`] | messages between servers and with the client, and transactions |
-//! | [`slots`] | values of the slots, and the footprints of the handlers |
+//! | `rules` | switches |
+//! | [`message::zab`](crate::message::zab) | messages between servers and with the client, and transactions |
+//! | `slots` | values of the slots, and the footprints of the handlers |
 //! | [`member`] | state of a server on disk and in memory |
 //! | `election`, `broadcast`, `process` | handlers |
-//! | [`session`], [`connections`] | state of a client, and of its connections to a server |
-//! | [`client`], [`service`] | a client that moves between servers, and how servers handle its requests |
-//! | [`ledger`] | facts and the ledger that records them |
+//! | `session`, `connections` | state of a client, and of its connections to a server |
+//! | `client`, `service` | a client that moves between servers, and how servers handle its requests |
+//! | `ledger` | facts and the ledger that records them |
 //! | [`settle`] | the settled ensemble that a run starts from |
 //!
 //! The model has no clock. The role of a server determines which timers can fire, and a budget limits how often they do.

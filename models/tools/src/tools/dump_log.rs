@@ -81,7 +81,8 @@ fn record_lines(batch: &StoredBatch) -> Vec<String> {
     batch.records.iter().map(line).collect()
 }
 
-/// Does the same for a file with damage. `damage_of` gets the place of a batch in the file. From Kafka's source,
+/// Returns the dump of the log file of a segment, which may have damage. `with_data` is `--print-data-log`.
+/// `damage_of` gets the place of a batch in the file. From Kafka's source,
 /// `DumpLogSegments.dumpLog`.
 pub fn dump_damaged(
     file: &str,

@@ -1,6 +1,6 @@
 //! The output of Kafka's command-line tools, as pure functions from plain data to text, byte for byte.
 //!
-//! This module does not depend on the simulated cluster. Callers fill the structs of [`view`], and get a [`ToolOutput`]
+//! This module does not depend on the simulated cluster. Callers fill the structs of [`view`], and get a [`ToolOutput`](output::ToolOutput)
 //! back.
 //! The output is based on recordings of real clusters. Comments mark the parts that are based only on Kafka's source.
 

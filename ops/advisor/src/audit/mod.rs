@@ -10,7 +10,7 @@
 //! | `changes` | compares changes of a topic, with the defects of Kafka that they can trigger |
 //! | `condition` | groups the partitions of a table |
 //! | `faults` | lists the faults to try |
-//! | [`fewest`] | the search for the fewest faults |
+//! | `fewest` | the search for the fewest faults |
 //! | `implied` | the topics that the settings of a cluster imply |
 //! | `oversized` | reads the layout of a scenario that exceeds the limits of a simulation |
 //! | `questions` | the questions about a partition, and their answers |

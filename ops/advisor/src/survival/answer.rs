@@ -14,7 +14,7 @@ use crate::rules::ephemeral;
 pub struct Survival {
     /// The weakest first. A partition without a leader has none.
     pub tables: Vec<Table>,
-    /// The changes that improve the [`weakest`](Self::weakest) row.
+    /// The changes that improve the `weakest` row.
     pub advice: Vec<Advice>,
     /// The losses by bugs of the release that need no more faults than a row.
     pub bugs: Vec<Outcome>,

@@ -25,7 +25,10 @@ pub struct ProposalRequest<'w> {
     pub among: &'w [BrokerId],
 }
 
-/// Like [`proposal`], for brokers in these racks.
+/// Returns the output of the tool for this cluster, with its brokers in these racks. `choose` makes the tool's random choices, topic by
+/// topic. `folder` returns the log directory of a broker.
+///
+/// Kafka: `ReassignPartitionsCommand.generateAssignment`. Ignores listed brokers that do not exist in the cluster.
 pub fn proposal_by_racks(
     cluster: &Cluster,
     wish: &ProposalRequest<'_>,

@@ -114,7 +114,7 @@ impl<'s> Survey<'s> {
         Self { also_asked, ..self }
     }
 
-    /// Lets each loss have its delays. A race counts as narrow only after [`minimise_faults`](Self::minimise_faults) has tried fewer.
+    /// Lets each loss have its delays. A race counts as narrow only after `minimise_faults` has tried fewer.
     #[must_use]
     pub fn counting_delays(self, counts_delays: bool) -> Self {
         Self {

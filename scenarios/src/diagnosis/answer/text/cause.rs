@@ -80,7 +80,7 @@ impl Cause {
 }
 
 impl Outcome {
-    /// Returns the row `cause`. Unlike [`Cause::lines`], it knows the faults and the settings of the run.
+    /// Returns the row `cause`. Its words depend on the faults and the settings of the run.
     pub fn cause_lines(&self) -> Vec<Line> {
         let sentence = match self.cause.name() {
             Some("forgotten-proposal") if self.story.shows_late_message() => SUSPECTED.to_owned(),
