@@ -60,7 +60,7 @@ pub fn on_timer(mut at: CoordinatorSide<'_>, cx: &mut Context<'_>, timer: Coordi
         CoordinatorTimer::InitialDelay(group) => groups::on_initial_delay(own, group),
         CoordinatorTimer::Session(client, nth) => groups::on_session_end(own, client, nth),
         CoordinatorTimer::Retention(group) => groups::on_retention(own, group),
-        CoordinatorTimer::Timeout(id) => own.to_transaction(&id, txn::Input::Fired(txn::Timer::Timeout)),
+        CoordinatorTimer::Timeout(id) => own.drive_transaction(&id, txn::Input::Fired(txn::Timer::Timeout)),
         CoordinatorTimer::Markers(id) => own.retry_markers(&id),
         CoordinatorTimer::Rebalance(group) => groups::on_rebalance_timeout(own, group),
         CoordinatorTimer::Expiry(id) => own.expire_transaction(&id),

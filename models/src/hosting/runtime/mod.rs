@@ -57,7 +57,7 @@ impl<H: Host> Runtime<'_, H> {
     pub(crate) fn resign(&mut self) {
         self.to_all_groups(&group::Input::Resigned);
         for id in self.state.transactions.keys().cloned().collect::<Vec<_>>() {
-            self.to_transaction(&id, txn::Input::Resigned);
+            self.drive_transaction(&id, txn::Input::Resigned);
         }
         self.host.resigned(&self.state.groups);
         *self.state = Coordinator {
@@ -80,7 +80,7 @@ impl<H: Host> Runtime<'_, H> {
             self.state.writes.pop_front();
             match owner {
                 Owner::Group(name) => self.to_group(&name, group::Input::Appended),
-                Owner::Transaction(id) => self.to_transaction(&id, txn::Input::Appended),
+                Owner::Transaction(id) => self.drive_transaction(&id, txn::Input::Appended),
             }
         }
     }
@@ -103,7 +103,7 @@ impl<H: Host> Runtime<'_, H> {
                 let own = self.state.groups.entry(name.clone()).or_default();
                 self.host.respond_for_group(own, *request, response);
             }
-            ClockedTimer::Transaction(id, timer) => self.to_transaction(id, txn::Input::Fired(*timer)),
+            ClockedTimer::Transaction(id, timer) => self.drive_transaction(id, txn::Input::Fired(*timer)),
             ClockedTimer::Markers(id) => self.retry_markers(id),
         }
         Some(alarm)

@@ -46,7 +46,7 @@ impl<H: Host> Runtime<'_, H> {
     /// Deletes an idle transactional id, unless too few replicas are in sync.
     pub(in crate::hosting) fn expire_transaction(&mut self, id: &H::Transaction) {
         if self.accepts_writes() {
-            return self.to_transaction(id, Input::Fired(Timer::Expiry));
+            return self.drive_transaction(id, Input::Fired(Timer::Expiry));
         }
         let transaction = &mut self.state.transactions.entry(id.clone()).or_default().transaction;
         for input in [Input::Fired(Timer::Expiry), Input::AppendRefused] {
@@ -55,7 +55,7 @@ impl<H: Host> Runtime<'_, H> {
     }
 
     /// Gives a transactional id an input, and performs the effects.
-    pub(crate) fn to_transaction(&mut self, id: &H::Transaction, input: Input) {
+    pub(crate) fn drive_transaction(&mut self, id: &H::Transaction, input: Input) {
         let transaction = &mut self.state.transactions.entry(id.clone()).or_default().transaction;
         let effects = in_context(&self.host, id, |context| transaction.handle(input, context));
         self.perform_for_transaction(id, effects);
@@ -78,7 +78,7 @@ impl<H: Host> Runtime<'_, H> {
         match result {
             Ok(()) => {
                 markers.remove(&partition);
-                self.to_transaction(id, Input::MarkerWritten(name));
+                self.drive_transaction(id, Input::MarkerWritten(name));
             }
             // The coordinator takes itself for replaced, and leaves the transaction to its successor.
             Err(Code::InvalidProducerEpoch | Code::TransactionCoordinatorFenced) => markers.clear(),
@@ -131,7 +131,7 @@ impl<H: Host> Runtime<'_, H> {
                 Effect::Append(entry) => self.append(Record::Transaction(id.clone(), entry)),
                 Effect::WriteMarker(name, marker) => match self.host.partition(&name) {
                     Some(partition) => drop(self.hosted(id).markers.insert(partition, (marker, Delivery::Due))),
-                    None => self.to_transaction(id, Input::MarkerWritten(name)),
+                    None => self.drive_transaction(id, Input::MarkerWritten(name)),
                 },
                 // Without a clock the timeout follows from the state, and so does the expiry.
                 Effect::SetTimer(next) => {
