@@ -211,7 +211,8 @@ impl Cause {
         matches!(self, Self::Allowed { .. })
     }
 
-    pub(crate) fn fails(&self, threshold: FailOn) -> bool {
+    /// Whether an outcome with this cause fails a command that has this `--fail-on`.
+    pub fn fails(&self, threshold: FailOn) -> bool {
         match self {
             Self::Allowed { .. } => threshold == FailOn::Any,
             Self::Bug { .. } => threshold != FailOn::New,

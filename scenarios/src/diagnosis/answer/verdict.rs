@@ -34,13 +34,28 @@ pub enum Verdict {
     NotSeen,
     /// A step of the plan has not happened.
     NotForced,
-    /// A changed rule breaks a property.
+    /// A changed rule breaks a property, or an operation on a cluster has no safe plan.
     NotSafe,
     /// Real clients have made no mistake.
     Passed,
     Failed,
     /// No real client has written or read a record.
     NotJudged,
+    /// An audit finds that no single failure loses a record, or a restart keeps enough replicas in sync.
+    Safe,
+    /// Nothing stands in the way of the next step of an upgrade or a migration.
+    Ready,
+    /// The files of a cluster show no trouble.
+    Healthy,
+    /// All partitions have a leader and accept writes.
+    Available,
+    /// A node is down, or replicas are out of sync.
+    Degraded,
+    /// A partition has no leader or refuses writes, or the quorum is down.
+    Outage,
+    /// Some events lead from one table of topics to another.
+    Explained,
+    NotExplained,
 }
 
 impl Verdict {
@@ -87,6 +102,8 @@ impl Verdict {
                 Exit::Unexpected
             }
             Self::NotSeen | Self::NotSafe | Self::Failed => Exit::Unexpected,
+            Self::Safe | Self::Ready | Self::Healthy | Self::Available | Self::Explained => Exit::Expected,
+            Self::Degraded | Self::Outage | Self::NotExplained => Exit::Unexpected,
             Self::Inconclusive | Self::NotForced => Exit::Inconclusive,
         }
     }
@@ -113,6 +130,14 @@ impl fmt::Display for Verdict {
             Self::Passed => f.pad("PASSED"),
             Self::Failed => f.pad("FAILED"),
             Self::NotJudged => f.pad("NOT JUDGED"),
+            Self::Safe => f.pad("safe"),
+            Self::Ready => f.pad("ready"),
+            Self::Healthy => f.pad("healthy"),
+            Self::Available => f.pad("available"),
+            Self::Degraded => f.pad("DEGRADED"),
+            Self::Outage => f.pad("OUTAGE"),
+            Self::Explained => f.pad("explained"),
+            Self::NotExplained => f.pad("NOT EXPLAINED"),
         }
     }
 }
