@@ -56,7 +56,13 @@ impl CopyLossCause {
         match (action, truncated_to) {
             (Action::Environment(Event::Power(_) | Event::PowerAll | Event::PowerRack(_)), _) => Self::Power,
             (Action::Environment(Event::Wipe(_) | Event::WipeRack(_)), _) => Self::Wipe,
-            (Action::Environment(Event::Disk(_, DiskEvent::Directory(_, change))), _) => Self::Directory(*change),
+            (
+                Action::Environment(
+                    Event::Disk(_, DiskEvent::Directory(_, change))
+                    | Event::KillAndDisk(_, DiskEvent::Directory(_, change)),
+                ),
+                _,
+            ) => Self::Directory(*change),
             // Only a response of the leader says where to truncate. With ZooKeeper, `LeaderAndIsr` comes from a broker, too.
             (Action::Deliver(Slot::Queue(Node::Broker(leader), _, Lane::Fetch(_))), Some(to)) => {
                 Self::Divergence { to, leader: *leader }

@@ -432,9 +432,12 @@ fn fate(
 
 fn disk_loss(action: &Action<Kafka>) -> DiskLoss {
     match action {
-        Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Restore(_)))) => DiskLoss::Restore,
-        Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Drop))) => DiskLoss::Drop,
-        Action::Environment(Event::Wipe(_) | Event::WipeRack(_) | Event::Disk(..)) => DiskLoss::Wipe,
+        Action::Environment(Event::Disk(_, event) | Event::KillAndDisk(_, event)) => match event {
+            DiskEvent::Directory(_, DirectoryChange::Restore(_)) => DiskLoss::Restore,
+            DiskEvent::Directory(_, DirectoryChange::Drop) => DiskLoss::Drop,
+            DiskEvent::Directory(..) | DiskEvent::Replica(..) => DiskLoss::Wipe,
+        },
+        Action::Environment(Event::Wipe(_) | Event::WipeRack(_)) => DiskLoss::Wipe,
         _ => DiskLoss::Power,
     }
 }

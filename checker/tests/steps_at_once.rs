@@ -98,8 +98,7 @@ fn steps_at_once_commute_with_coordinators_and_their_clients() {
 fn steps_at_once_commute_with_each_fault() {
     for &fault in Fault::ALL {
         let faults = match fault {
-            // A wipe needs a broker that is down, and a broken connection is checked together with a timeout.
-            Fault::Wipe => vec![(Fault::Kill, 1), (fault, 1)],
+            // A broken connection is checked together with a timeout.
             Fault::Reset | Fault::Late => vec![(fault, 1), (Fault::Expiry, 1)],
             // These are part of the combinations above.
             Fault::Kill | Fault::Expiry => continue,

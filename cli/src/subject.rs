@@ -47,9 +47,6 @@ pub fn subject<'a>(
         }
         let own = scenario.faults.clone();
         overrides::faults(scenario, faults)?;
-        if named == Some(TOUR) {
-            crash_for_each_wipe(&mut scenario.faults);
-        }
         dropped_faults = dropped(&own, &scenario.faults);
         overrides::properties(scenario, properties)
     };
@@ -69,21 +66,6 @@ pub fn subject<'a>(
         given,
         dropped_faults,
     })
-}
-
-/// Only the disk of a stopped broker can be wiped, so a budget that stops none gets a crash for each.
-pub fn crash_for_each_wipe(faults: &mut Faults) {
-    if [
-        faults.kill,
-        faults.power,
-        faults.power_all,
-        faults.stop,
-        faults.dir_fail,
-        faults.full_disk,
-    ] == [0; 6]
-    {
-        faults.kill = faults.wipe;
-    }
 }
 
 /// Returns how many faults of each kind the first budget has in excess of the second.

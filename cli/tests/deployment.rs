@@ -504,14 +504,14 @@ fn without_a_deployment_the_shipped_file_and_the_unit_mean_the_first_broker() {
 
 #[test]
 fn a_broker_halts_if_its_log_directory_is_removed() {
-    let commands = format!("rm -rf /var/lib/kafka-2\n{STATES}echo cup > pots.txt\nls -l\n.disk wipe kafka1\n");
+    let commands = format!("rm -rf /var/lib/kafka-2\n{STATES}echo cup > pots.txt\nls -l\n.disk wipe kafka1\n{STATES}");
     let parts = [
         "node 2 halts, because its log directory is gone",
         "kafka1=running kafka2=exited",
         "user 4 pots.txt",
-        "node 1 runs: stop it before you empty its disk",
+        "kafka1=exited kafka2=exited",
     ];
-    check(&run(&folder(), "", &commands), 1, &parts);
+    check(&run(&folder(), "", &commands), 0, &parts);
 }
 
 #[test]

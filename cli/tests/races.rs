@@ -178,17 +178,6 @@ fn an_answer_without_a_loss_assumes_only_what_its_faults_leave_out() {
 
 #[test]
 #[ignore = "slow"]
-fn an_answer_assumes_that_the_controllers_of_a_destroyed_rack_keep_their_disks() {
-    let line = "explore tour --release 4.4 --set controllers=3 --racks 3 --faults rack-wipe=1";
-    let whole = answer(&folder(), line, 0);
-    assert_eq!(
-        all(&whole["results"][0]["assumes"], "name"),
-        ["no-lag", "no-controller-loss"]
-    );
-}
-
-#[test]
-#[ignore = "slow"]
 fn a_proof_says_that_lagging_followers_would_lose_a_record() {
     let question = "tour --release 4.4 --set min.insync.replicas=1 --faults power=1";
     for verb in ["explore", "check"] {

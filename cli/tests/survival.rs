@@ -618,12 +618,9 @@ fn losses(cluster: &str, faults: &str) -> Vec<Value> {
 
 /// Each row with its faults as a search has them, for a loss by a crash, by the power and by the disks.
 const BUDGETS: [(&str, [&str; 3]); 6] = [
-    ("broker", ["kill=1", "power=1", "kill=1,wipe=1"]),
-    ("two-brokers", ["kill=2", "power=2", "kill=2,wipe=2"]),
-    (
-        "lag-then-leader",
-        ["cut=2,kill=1", "cut=2,power=1", "cut=2,kill=1,wipe=1"],
-    ),
+    ("broker", ["kill=1", "power=1", "wipe=1"]),
+    ("two-brokers", ["kill=2", "power=2", "wipe=2"]),
+    ("lag-then-leader", ["cut=2,kill=1", "cut=2,power=1", "cut=2,wipe=1"]),
     ("rack", ["rack-power=1", "rack-power=1", "rack-wipe=1"]),
     (
         "link-then-rack",

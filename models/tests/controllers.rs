@@ -150,6 +150,21 @@ fn with_snapshots(snapshots: u8) -> Config {
 }
 
 #[test]
+fn a_wipe_and_a_destroyed_rack_stop_a_controller_and_empty_its_disk() {
+    for event in [Event::WipeController(ControllerId(103)), Event::WipeRack(voter(103))] {
+        let mut config = with_quorum(&[101, 102, 103]);
+        config.faults = Faults::default().with(Fault::Wipe, 1).with(Fault::RackWipe, 1);
+        config.rack_members.insert("c".to_owned(), vec![voter(103)]);
+        let mut world = settled(&config);
+        assert!(!manager(&world, 3).log.entries().is_empty());
+
+        happens(&mut world, &mut Scratch::default(), event);
+        let wiped = manager(&world, 3);
+        assert!(!wiped.member.is_up() && wiped.log.entries().is_empty(), "{event}");
+    }
+}
+
+#[test]
 fn a_controller_that_lost_its_disk_gets_the_snapshot_and_goes_on_from_there() {
     let config = with_snapshots(1);
     let mut world = settled(&config);

@@ -146,7 +146,14 @@ pub fn is_relevant(world: &World<'_>, scope: &Scope, action: &Action<Kafka>) -> 
     let broker = match action {
         Action::Deliver(Slot::Queue(_, Node::Client(_), _)) => return false,
         Action::Deliver(Slot::Queue(_, Node::Broker(id), _)) | Action::Fire(_, Timer::Session(id)) => id,
-        Action::Environment(Event::Kill(id) | Event::Power(id) | Event::Stop(id) | Event::Pause(id)) => id,
+        Action::Environment(
+            Event::Kill(id)
+            | Event::Power(id)
+            | Event::Stop(id)
+            | Event::Pause(id)
+            | Event::Wipe(id)
+            | Event::KillAndDisk(id, _),
+        ) => id,
         _ => return true,
     };
     let metadata = authority(world);

@@ -63,10 +63,39 @@ impl<'c> Shrinker<'c> {
     pub fn shrink(mut self, found: &Found) -> Shrunk {
         self.circles = !self.comes_to_rest(&found.decisions);
         let mut shrunk = shrink(&self, found, self.tries_max);
+        while let Some(merged) = self.without_separate_stop(&shrunk.found) {
+            let again = shrink(&self, &merged, self.tries_max.saturating_sub(shrunk.tries));
+            (shrunk.found, shrunk.minimal) = (again.found, again.minimal);
+            shrunk.tries += again.tries;
+            if let Some(last) = shrunk.passes.last_mut() {
+                last.after = shrunk.found.decisions.len();
+            }
+        }
         if (self.is_stopped)() {
             shrunk.minimal = Minimal::Unknown;
         }
         shrunk
+    }
+
+    /// Returns a run with one fault less, in which a fault of a disk takes the place of the stop before it. Such a fault stops its
+    /// process itself.
+    fn without_separate_stop(&self, found: &Found) -> Option<Found> {
+        found.decisions.iter().enumerate().find_map(|(position, fault)| {
+            let merged = with_stop(&fault.action)?;
+            let start = restarts(merged)?;
+            let earlier = &found.decisions[..position];
+            let stop = earlier.iter().rposition(
+                |decision| matches!(decision.action, Action::Environment(event) if restarts(event).as_ref() == Some(&start)),
+            )?;
+            if earlier[stop..].iter().any(|decision| decision.action == start) {
+                return None;
+            }
+
+            let mut decisions = found.decisions.clone();
+            decisions[stop] = decisions.remove(position);
+            decisions[stop].action = Action::Environment(merged);
+            self.attempt(&decisions, found)
+        })
     }
 
     /// Whether the world is quiescent after these decisions.
@@ -200,25 +229,37 @@ impl Experiment for Shrinker<'_> {
     }
 }
 
+/// Returns the event with which a fault of a stopped process happens to a running one.
+fn with_stop(action: &Action<Kafka>) -> Option<Event> {
+    match *action {
+        Action::Environment(event @ (Event::Wipe(_) | Event::WipeController(_))) => Some(event),
+        Action::Environment(Event::Disk(id, event)) => Some(Event::KillAndDisk(id, event)),
+        _ => None,
+    }
+}
+
 /// Returns the action that undoes a fault.
 fn restarts(event: Event) -> Option<Action<Kafka>> {
     match event {
-        Event::Kill(id) | Event::Power(id) | Event::Stop(id) => Some(Action::Environment(Event::Start(id))),
+        Event::Kill(id) | Event::Power(id) | Event::Stop(id) | Event::Wipe(id) | Event::KillAndDisk(id, _) => {
+            Some(Action::Environment(Event::Start(id)))
+        }
         Event::Pause(id) => Some(Action::Environment(Event::Resume(id))),
         Event::Stall(id) => Some(Action::Environment(Event::Unstall(id))),
         Event::Cut(a, b) | Event::CutOneWay(a, b) => Some(Action::Environment(Event::Heal(a, b))),
-        Event::Start(_) | Event::PowerAll | Event::Wipe(_) | Event::Resume(_) | Event::Unstall(_) => None,
+        Event::Start(_) | Event::PowerAll | Event::Resume(_) | Event::Unstall(_) => None,
         Event::FailDisk(_) | Event::FillDisk(_) | Event::Heal(..) | Event::Reset(..) | Event::Late(..) => None,
         Event::KillServer(down) => Some(Action::Environment(Event::StartServer(down - 1))),
         Event::KillZooKeeper(id) | Event::PowerZooKeeper(id) => Some(Action::Environment(Event::StartZooKeeper(id))),
         Event::StartZooKeeper(_) | Event::Disk(..) => None,
         Event::CutRack(node) => Some(Action::Environment(Event::HealRack(node))),
         Event::PowerRack(_) | Event::WipeRack(_) | Event::HealRack(_) => None,
-        Event::KillController(id) | Event::PowerController(id) | Event::StopController(id) => {
-            Some(Action::Environment(Event::StartController(id)))
-        }
+        Event::KillController(id)
+        | Event::PowerController(id)
+        | Event::StopController(id)
+        | Event::WipeController(id) => Some(Action::Environment(Event::StartController(id))),
         Event::PauseController(id) => Some(Action::Environment(Event::ResumeController(id))),
-        Event::StartController(_) | Event::ResumeController(_) | Event::WipeController(_) => None,
+        Event::StartController(_) | Event::ResumeController(_) => None,
         Event::Merge(_) | Event::StartServer(_) | Event::Snapshot(_) => None,
         Event::AddReplica(..) | Event::AddClient(_) | Event::AddBroker(_) => None,
     }

@@ -121,7 +121,7 @@ impl Case {
             *random.pick(kinds).expect("there are faults")
         };
         let mut faults: Vec<Fault> = (0..=extra[0]).map(&mut fault).collect();
-        let needs_a_kill = |fault: &Fault| matches!(fault, Fault::Wipe | Fault::Admin | Fault::Snapshot);
+        let needs_a_kill = |fault: &Fault| matches!(fault, Fault::Admin | Fault::Snapshot);
         if faults.iter().all(needs_a_kill) {
             faults.push(Fault::Kill);
         }

@@ -41,7 +41,7 @@ pub enum Event {
     Power(#[serde(with = "in_trace")] BrokerId),
     /// Cuts the power of all hosts at the same moment.
     PowerAll,
-    /// Empties and formats the data folder of a stopped broker.
+    /// Kills the broker process if it runs, and empties and formats its data folder.
     Wipe(#[serde(with = "in_trace")] BrokerId),
     /// Suspends the broker process.
     Pause(#[serde(with = "in_trace")] BrokerId),
@@ -83,7 +83,7 @@ pub enum Event {
     KillController(ControllerId),
     /// Cuts the power of its host.
     PowerController(ControllerId),
-    /// Empties and formats the data folder of a stopped controller.
+    /// Kills a dedicated controller if it runs, and empties and formats its data folder.
     WipeController(ControllerId),
     /// Shuts a controller down cleanly. A leader of the quorum resigns first.
     StopController(ControllerId),
@@ -102,12 +102,14 @@ pub enum Event {
     Disk(#[serde(with = "in_trace")] BrokerId, DiskEvent),
     /// Cuts the power of all hosts in the rack of this node.
     PowerRack(Node),
-    /// Ends all processes in the rack of this node, and empties the data folders of its brokers.
+    /// Ends all processes in the rack of this node, and empties their data folders.
     WipeRack(Node),
     /// Cuts all links between the rack of this node and the other servers.
     CutRack(Node),
     /// Restores those links.
     HealRack(Node),
+    /// Kills a running broker, and makes a change that needs its files to be closed. The kill is part of that fault.
+    KillAndDisk(#[serde(with = "in_trace")] BrokerId, DiskEvent),
 }
 
 impl fmt::Display for Event {
@@ -148,6 +150,7 @@ impl fmt::Display for Event {
             Self::AddClient(client) => write!(f, "make room for client {client}"),
             Self::AddBroker(broker) => write!(f, "make room for broker {broker}"),
             Self::Disk(broker, event) => write!(f, "{event} at broker {broker}"),
+            Self::KillAndDisk(broker, event) => write!(f, "{event} at broker {broker}, which ends"),
             Self::PowerRack(node) => write!(f, "power loss in the rack of {node}"),
             Self::WipeRack(node) => write!(f, "wipe the rack of {node}"),
             Self::CutRack(node) => write!(f, "cut off the rack of {node}"),

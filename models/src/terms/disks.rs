@@ -27,6 +27,17 @@ pub enum DiskEvent {
     Directory(DirectoryIndex, DirectoryChange),
 }
 
+impl DiskEvent {
+    /// Whether a running broker would notice this fault only after its end, or would undo it. A search stops the broker with it.
+    pub fn needs_closed_files(self) -> bool {
+        use DirectoryChange::{RemoveCheckpoint, Restore, SpoilCheckpoint};
+        match self {
+            Self::Replica(_, fault) => !matches!(fault, FileFault::Damage(..)),
+            Self::Directory(_, change) => matches!(change, RemoveCheckpoint(_) | SpoilCheckpoint(_) | Restore(_)),
+        }
+    }
+}
+
 /// A batch or a segment of a log. A search tries only the first three.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub enum Position {

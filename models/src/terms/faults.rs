@@ -73,7 +73,7 @@ kinds! {
     PowerAll "power-all" { target: Disk, delays: false, weight: 2 }
         "All hosts lose power at the same moment.";
     Wipe "wipe" { target: Disk, delays: false, weight: 3 }
-        "The data folder of a stopped broker is deleted and formatted again.";
+        "A node loses its whole data folder, and can return with an empty one. A running node stops at once.";
     Pause "pause" { target: Process, delays: true, weight: 3 }
         "A process is paused; its connections stay open.";
     Stop "stop" { target: Process, delays: false, weight: 4 }
@@ -103,19 +103,19 @@ kinds! {
     Damage "damage" { target: Disk, delays: false, weight: 3 }
         "The body, the header, the offset or the epoch of a batch changes on a disk.";
     Shorten "shorten" { target: Disk, delays: false, weight: 3 }
-        "A segment of a stopped broker ends before or inside a batch.";
+        "A segment ends before or inside a batch. A running broker stops at once.";
     RemoveFile "remove-file" { target: Disk, delays: false, weight: 3 }
-        "A stopped broker loses a segment, an index, a small file or the folder of a replica.";
+        "A segment, an index, a small file or the folder of a replica is lost. A running broker stops at once.";
     SpoilFile "spoil-file" { target: Disk, delays: false, weight: 3 }
-        "A small file of a stopped broker is malformed, or has a wrong number.";
+        "A small file is malformed, or has a wrong number. A running broker stops at once.";
     Restore "restore" { target: Disk, delays: false, weight: 3 }
-        "A log directory of a stopped broker is copied, and that copy replaces it later.";
+        "A log directory is copied, and that copy replaces it later. A running broker then stops at once.";
     Roll "roll" { target: Other, delays: false, weight: 6 }
         "A replica begins a new segment. This is no fault, but a search needs a bound for it.";
     RackPower "rack-power" { target: Disk, delays: false, weight: 4 }
         "All hosts of a rack lose power at the same moment.";
     RackWipe "rack-wipe" { target: Disk, delays: false, weight: 3 }
-        "A rack is destroyed; its brokers can return only with empty disks.";
+        "A rack is destroyed; its brokers and controllers can return only with empty disks.";
     RackCut "rack-cut" { target: Link, delays: true, weight: 4 }
         "A rack is cut off from all other servers; clients still reach it.";
 }
@@ -133,6 +133,23 @@ impl Fault {
         Self::Restore,
         Self::DirFail,
         Self::FullDisk,
+    ];
+
+    /// The kinds that end the process of a running broker.
+    pub const ENDING: [Fault; 13] = [
+        Self::Kill,
+        Self::Power,
+        Self::PowerAll,
+        Self::Wipe,
+        Self::Stop,
+        Self::DirFail,
+        Self::FullDisk,
+        Self::Shorten,
+        Self::RemoveFile,
+        Self::SpoilFile,
+        Self::Restore,
+        Self::RackPower,
+        Self::RackWipe,
     ];
 
     /// The kinds that act on all nodes of a rack.

@@ -12,7 +12,8 @@ const COMMANDS = {
 };
 /** The actions of each state of a process, the usual one first. All other states are down. */
 const ACTIONS = {
-  up: ["kill", "stop", "power", "pause"], paused: ["resume", "kill", "power"], starting: ["kill", "power"], stopping: ["kill", "power"],
+  up: ["kill", "stop", "power", "pause", "wipe"], paused: ["resume", "kill", "power", "wipe"], starting: ["kill", "power", "wipe"],
+  stopping: ["kill", "power"],
 };
 /** Number of links that have a button below the picture. */
 const LINKS_MAX = 100;

@@ -80,7 +80,9 @@ fn of_event(event: Event) -> (&'static str, Vec<Node>) {
         Event::Resume(id) => broker("resume", id),
         Event::Stall(id) => broker("stall", id),
         Event::Unstall(id) => broker("unstall", id),
-        Event::FailDisk(id) | Event::FillDisk(id) | Event::Disk(id, _) => broker("disk", id),
+        Event::FailDisk(id) | Event::FillDisk(id) | Event::Disk(id, _) | Event::KillAndDisk(id, _) => {
+            broker("disk", id)
+        }
         Event::Merge(id) => broker("merge", id),
         Event::AddReplica(id, _) | Event::AddBroker(id) => broker("room", id),
         Event::AddClient(id) => ("room", vec![Node::Client(id)]),

@@ -171,7 +171,7 @@ fn fault(event: Event) -> Words {
         Event::StartController(id) => say!("controller {id} starts", "{id}번 컨트롤러가 시작됩니다"),
         Event::KillServer(_) => say!("a ZooKeeper server stops", "ZooKeeper 서버 하나가 멈춥니다"),
         Event::StartServer(_) => say!("a ZooKeeper server starts", "ZooKeeper 서버 하나가 시작됩니다"),
-        Event::Disk(id, event) => disk_captions::event(id, event),
+        Event::Disk(id, event) | Event::KillAndDisk(id, event) => disk_captions::event(id, event),
         Event::Cut(one, other)
         | Event::CutOneWay(one, other)
         | Event::Heal(one, other)

@@ -462,7 +462,7 @@ impl Scene {
 
 fn ending(cause: &Cause) -> Ending {
     match cause {
-        Cause::Fault(Event::Kill(_)) => Ending::Crash,
+        Cause::Fault(Event::Kill(_) | Event::Wipe(_) | Event::KillAndDisk(..)) => Ending::Crash,
         Cause::Fault(Event::Power(_) | Event::PowerAll | Event::PowerRack(_)) => Ending::PowerLoss,
         _ => Ending::Other,
     }

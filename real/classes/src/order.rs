@@ -15,10 +15,13 @@ pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<Str
         let (id, _) = cluster.call_of(action).expect("the step is possible");
         format!("{verb} {}", id.0)
     };
+    let when_down = |id: BrokerId, order: String| {
+        let kill = cluster.broker(id).is_up().then(|| format!("kill {id}"));
+        kill.into_iter().chain([order])
+    };
     let power = |id: BrokerId, records: &[u32]| {
         let records: Vec<String> = records.iter().map(u32::to_string).collect();
-        let kill = cluster.broker(id).is_up().then(|| format!("kill {id}"));
-        kill.into_iter().chain([format!("power {id} {}", records.join(","))])
+        when_down(id, format!("power {id} {}", records.join(",")))
     };
     vec![match action {
         Action::Request(_) | Action::LateRequest(_) | Action::Response(_) | Action::Timeout(_) => call("take"),
@@ -46,10 +49,14 @@ pub(crate) fn of(action: &Action, cluster: &Cluster, config: &Config) -> Vec<Str
         Action::PowerLogs(id, records) => return power(*id, records).collect(),
         Action::PowerAll(records) => return cluster.brokers.keys().flat_map(|id| power(*id, &[*records])).collect(),
         Action::KeepSegments(id, partition) => format!("keep-segments {id} {}", partition.0),
-        Action::Wipe(id) => format!("wipe {id}"),
+        Action::Wipe(id) => return when_down(*id, format!("wipe {id}")).collect(),
         Action::Disk(id, event) => {
             let located = cluster.broker(*id).locate(*event);
-            crate::disks::order(*id, located.expect("the step is possible"))
+            let order = crate::disks::order(*id, located.expect("the step is possible"));
+            if event.needs_closed_files() {
+                return when_down(*id, order).collect();
+            }
+            order
         }
         Action::Roll(id, partition) => format!("roll {id} {}", partition.0),
         Action::Move(id, partition, directory) => format!("move {id} {} {}", partition.0, directory.0),

@@ -227,6 +227,9 @@ impl Cluster {
     }
 
     fn apply(&mut self, change: ProcessChange, named: &[Process]) -> Result<(), Error> {
+        if change == ProcessChange::Wipe {
+            self.apply(ProcessChange::Kill, named)?;
+        }
         let processes = self.affected(change, named)?;
         if processes.is_empty() {
             return Ok(());
@@ -278,7 +281,6 @@ impl Cluster {
         let mut processes = Vec::new();
         for process in self.resolve(named)? {
             match (change, self.runs(process)) {
-                (ProcessChange::Wipe, true) => return Err(Error::new(format!("node {process} still runs"))),
                 (ProcessChange::Start | ProcessChange::Wipe, false) => processes.push(process),
                 (ProcessChange::Start, true) | (_, false) => {}
                 (_, true) => processes.push(process),

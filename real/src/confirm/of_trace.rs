@@ -578,7 +578,12 @@ impl Planner {
                 .acts
                 .extend([Act::Admit(id, Admission::Nothing), process(ProcessChange::Stop, id)]),
             Event::Kill(id) => self.acts.push(process(ProcessChange::Kill, id)),
-            Event::Wipe(id) => self.acts.push(process(ProcessChange::Wipe, id)),
+            Event::Wipe(id) => {
+                if before.life(id).is_up() {
+                    self.event(model, step, Event::Kill(id))?;
+                }
+                self.acts.push(process(ProcessChange::Wipe, id));
+            }
             Event::Pause(id) => self.acts.push(process(ProcessChange::Pause, id)),
             Event::Resume(id) => self.acts.push(process(ProcessChange::Resume, id)),
             Event::Power(id) => self.acts.extend([Act::Power(id)].into_iter().chain(losses)),
@@ -586,10 +591,10 @@ impl Planner {
                 let running = model.config().broker_ids().filter(|id| before.life(*id).is_up());
                 self.acts.extend(running.map(Act::Power).chain(losses));
             }
-            Event::PowerRack(_) | Event::WipeRack(_) => {
+            Event::PowerRack(_) | Event::WipeRack(_) | Event::KillAndDisk(..) => {
                 for part in model.config().parts_of(event) {
                     match part {
-                        Event::Kill(id) | Event::Power(id) if !before.life(id).is_up() => {}
+                        Event::Power(id) if !before.life(id).is_up() => {}
                         Event::Power(id) => self.acts.push(Act::Power(id)),
                         _ => self.event(model, step, part)?,
                     }

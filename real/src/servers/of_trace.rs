@@ -132,6 +132,7 @@ fn line_of(fault: &Fault) -> Option<String> {
         Fault::KillZooKeeper(id) => format!("docker kill zookeeper{}", id.0),
         Fault::StartZooKeeper(id) => format!("docker start zookeeper{}", id.0),
         Fault::KillController(id) => format!("docker kill kafka{}", id.0),
+        Fault::WipeController(id) => format!(".disk wipe kafka{}", id.0),
         Fault::PowerController(id) => format!(".power kafka{}", id.0),
         Fault::StopController(id) => format!("docker stop kafka{}", id.0),
         Fault::StartController(id) => format!("docker start kafka{}", id.0),

@@ -145,7 +145,6 @@ fn is_needed(
         (Start | Wipe, Ending) => "still shuts down: `sleep` lets it end, and `docker stop` waits for that",
         (Start, Paused) => "is paused: `docker unpause` or `kill -CONT` lets it continue",
         (Stop, Starting) => "still starts, and cannot shut down yet: `sleep` first, or use `kill -9`",
-        (Wipe, Starting | Running | Paused) => "runs: stop it before you empty its disk",
         (Pause, Paused) if count == 1 && manager != Manager::Signal => "is paused already",
         (Resume, Starting | Running | Ending) if count == 1 && manager != Manager::Signal => "is not paused",
         (Stop, Ending) | (Pause, Paused) | (Resume, Starting | Running | Ending) => return Ok(false),

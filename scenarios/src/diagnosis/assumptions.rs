@@ -4,7 +4,6 @@ use std::fmt;
 
 use models::config::Config;
 use models::terms::Control;
-use models::terms::ids::Node;
 use sim_core::words::counted;
 use sim_formats::scenario::schema::Scenario;
 
@@ -17,8 +16,6 @@ pub enum Assumption {
     FollowersKeepUp,
     /// The model never fails a single KRaft controller.
     ControllersWork,
-    /// In a destroyed rack, the separate controllers of a quorum only lose power.
-    ControllersKeepData,
     /// The model never wipes the disks of ZooKeeper.
     ZooKeeperKeepsData,
 }
@@ -30,13 +27,9 @@ pub(crate) fn assumptions_of(scenario: &Scenario, config: &Config) -> Vec<Assump
         return Vec::new();
     }
     let can_lag = scenario.faults.expiry > 0 || lacks_timeouts(scenario);
-    let has_separate_voters = config.nodes().any(|node| matches!(node, Node::Voter(_)));
     let of_control_plane = match config.control {
         Control::Kraft => Some(Assumption::ControllersWork),
         Control::ZooKeeper { .. } if config.can_lose_data() => Some(Assumption::ZooKeeperKeepsData),
-        Control::Quorum if scenario.faults.rack_wipe > 0 && scenario.faults.wipe == 0 && has_separate_voters => {
-            Some(Assumption::ControllersKeepData)
-        }
         Control::ZooKeeper { .. } | Control::Quorum => None,
     };
     let of_followers = (!can_lag).then_some(Assumption::FollowersKeepUp);
@@ -56,7 +49,6 @@ impl Assumption {
                 )
             }
             Self::ControllersWork => "For a quorum that can fail, add --set controllers=3".to_owned(),
-            Self::ControllersKeepData => "To destroy one of those disks, add wipe=1 to --faults".to_owned(),
             Self::ZooKeeperKeepsData => return None,
         })
     }
@@ -66,7 +58,6 @@ impl Assumption {
         match self {
             Self::FollowersKeepUp => "no-lag",
             Self::ControllersWork => "no-controller-failure",
-            Self::ControllersKeepData => "no-controller-loss",
             Self::ZooKeeperKeepsData => "no-zookeeper-loss",
         }
     }
@@ -77,7 +68,6 @@ impl fmt::Display for Assumption {
         f.write_str(match self {
             Self::FollowersKeepUp => "the followers do not lag",
             Self::ControllersWork => "the controllers do not fail",
-            Self::ControllersKeepData => "the controllers of a destroyed rack keep their disks",
             Self::ZooKeeperKeepsData => "ZooKeeper does not lose data",
         })
     }

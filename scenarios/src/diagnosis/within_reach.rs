@@ -18,11 +18,12 @@ use crate::diagnosis::remaining::{NO_PROMISED_LOSS, Remaining};
 use crate::diagnosis::small::small_scenario;
 
 /// The faults that can take a broker out of the cluster and let it return, as a crash does.
-const OUTAGES: [Fault; 9] = [
+const OUTAGES: [Fault; 10] = [
     Fault::Kill,
     Fault::Stop,
     Fault::Pause,
     Fault::Power,
+    Fault::Wipe,
     Fault::DirFail,
     Fault::FullDisk,
     Fault::Cut,

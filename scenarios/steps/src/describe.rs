@@ -137,7 +137,9 @@ impl Telling<'_, '_> {
                     between(a, b)
                 ));
             }
-            Environment::Disk(id, event) => return Some(event_sentence(self.config(), id, event)),
+            Environment::Disk(id, event) | Environment::KillAndDisk(id, event) => {
+                return Some(event_sentence(self.config(), id, event));
+            }
             event => happening(event)?,
         };
         let node = self.node(node);

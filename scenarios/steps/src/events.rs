@@ -65,7 +65,7 @@ pub(crate) fn happening(event: Environment) -> Option<(Happening, Node)> {
         }
         Environment::Reset(..) | Environment::Late(..) | Environment::Merge(_) => return None,
         // These have their own patterns, because they also name a file or a directory.
-        Environment::Disk(..) => return None,
+        Environment::Disk(..) | Environment::KillAndDisk(..) => return None,
         Environment::PowerRack(_) | Environment::WipeRack(_) | Environment::CutRack(_) | Environment::HealRack(_) => {
             return None;
         }

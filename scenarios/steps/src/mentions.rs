@@ -105,7 +105,10 @@ impl Clause {
     /// Returns the process that is down after it.
     pub(crate) fn ended(&self) -> Option<&Who> {
         match &self.pattern {
-            Pattern::Event(Event::Process(who, Happening::Kill | Happening::FailDisk | Happening::FillDisk))
+            Pattern::Event(Event::Process(
+                who,
+                Happening::Kill | Happening::Wipe | Happening::FailDisk | Happening::FillDisk,
+            ))
             | Pattern::Event(Event::Power(Some(who), _))
             | Pattern::Condition(Condition::IsDown(who)) => Some(who),
             Pattern::Event(_) | Pattern::Condition(_) => None,

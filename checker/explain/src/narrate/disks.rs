@@ -28,7 +28,7 @@ pub(super) fn of_fact(step: &Step, fact: &DiskFact) -> Option<String> {
     let is_told = matches!(
         (&step.action, fact.effect),
         (
-            Action::Environment(Event::Disk(..)),
+            Action::Environment(Event::Disk(..) | Event::KillAndDisk(..)),
             DiskEffect::Fault(_) | DiskEffect::CheckpointLost(_)
         )
     );
@@ -75,7 +75,11 @@ pub(super) fn of_logs(replayed: &ReplayedTrace<'_>, step: &Step) -> Vec<(BrokerI
 
 /// Returns the note about a fault that finds nothing to act on, or about a response that damage has spoilt.
 pub(super) fn of_step(step: &Step) -> Option<&'static str> {
-    if let Action::Environment(Event::Disk(broker, DiskEvent::Replica(partition, _))) = step.action {
+    if let Action::Environment(
+        Event::Disk(broker, DiskEvent::Replica(partition, _))
+        | Event::KillAndDisk(broker, DiskEvent::Replica(partition, _)),
+    ) = step.action
+    {
         let is_unchanged = !step.touched.is_empty() && step.change(Slot::Log(broker, partition)).is_none();
         return is_unchanged.then_some("this changes no file");
     }

@@ -270,8 +270,10 @@ fn lost(replayed: &ReplayedTrace<'_>, step: &Step, partition: Partition, gone: &
     let stored = first_committed(known, gone)?;
     let all = holders(replayed, partition, (stored.offset, stored.record), before);
     let how = match step.action {
-        Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Restore(_)))) => "is overwritten",
-        Action::Environment(Event::Disk(..)) => "is lost with the directory",
+        Action::Environment(Event::Disk(_, event) | Event::KillAndDisk(_, event)) => match event {
+            DiskEvent::Directory(_, DirectoryChange::Restore(_)) => "is overwritten",
+            DiskEvent::Directory(..) | DiskEvent::Replica(..) => "is lost with the directory",
+        },
         Action::Environment(Event::Wipe(_) | Event::WipeRack(_)) => "is wiped",
         _ => "is lost with the power",
     };

@@ -431,6 +431,9 @@ impl StepFormatter<'_, '_> {
                 let all: Vec<BrokerId> = self.replayed.config().broker_ids().collect();
                 format!("all brokers lose power{}", self.power_loss(&all))
             }
+            Event::Wipe(id) if self.step.facts().any(|(_, fact)| matches!(fact, Fact::Ended)) => {
+                format!("the data of broker {id} is wiped, and it halts")
+            }
             Event::Wipe(id) => format!("the data of broker {id} is wiped"),
             Event::Pause(id) => format!("broker {id} is paused"),
             Event::Resume(id) => format!("broker {id} resumes"),
@@ -439,6 +442,9 @@ impl StepFormatter<'_, '_> {
             Event::FailDisk(id) => format!("the disk of broker {id} fails, and it halts"),
             Event::FillDisk(id) => format!("the disk of broker {id} is full, and it halts"),
             Event::Disk(id, event) => event_sentence(self.replayed.config(), id, event),
+            Event::KillAndDisk(id, event) => {
+                event_sentence(self.replayed.config(), id, event) + ", and the broker halts"
+            }
             Event::Cut(a, b) => format!("the network between {} is cut", between(a, b)),
             Event::CutOneWay(from, to) => {
                 format!("the network from {} to {} is cut", self.node(from), self.node(to))
@@ -569,7 +575,8 @@ impl StepFormatter<'_, '_> {
 fn stops(event: Event) -> Option<BrokerId> {
     match event {
         Event::Kill(id) | Event::Power(id) | Event::Pause(id) | Event::FailDisk(id) | Event::FillDisk(id) => Some(id),
-        Event::Start(_) | Event::Stop(_) | Event::PowerAll | Event::Wipe(_) | Event::Resume(_) => None,
+        Event::Wipe(id) | Event::KillAndDisk(id, _) => Some(id),
+        Event::Start(_) | Event::Stop(_) | Event::PowerAll | Event::Resume(_) => None,
         Event::Stall(_) | Event::Unstall(_) | Event::Cut(..) | Event::CutOneWay(..) | Event::Heal(..) => None,
         Event::Reset(..)
         | Event::Late(..)

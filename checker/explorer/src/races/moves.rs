@@ -21,21 +21,13 @@ use crate::stepper::mix;
 use crate::symptoms::Key;
 use crate::timeouts::is_caused;
 
-/// The faults after which another replica can become the leader.
-const DEPOSING: [Fault; 14] = [
-    Fault::Kill,
-    Fault::Power,
-    Fault::PowerAll,
-    Fault::DirFail,
-    Fault::FullDisk,
-    Fault::Stop,
+/// The faults after which another replica can become the leader, although the old one still runs.
+const DEPOSING: [Fault; 6] = [
     Fault::Pause,
     Fault::Admin,
     Fault::Cut,
     Fault::CutOneWay,
     Fault::Expiry,
-    Fault::RackPower,
-    Fault::RackWipe,
     Fault::RackCut,
 ];
 /// A connection delivers this many messages in one move, and a timer fires once. So a loop of retries ends.
@@ -100,10 +92,11 @@ impl<'c, 's> Race<'c, 's> {
 
     /// Returns how often the leader can still be replaced: by each fault that is left, and by a reassignment that is removing it.
     pub fn elections_left(&self) -> u32 {
-        let faults = DEPOSING.map(|fault| u32::from(number(&self.simulation.budget, fault)));
+        let faults = Fault::ALL.iter().filter(|fault| can_replace_leader(**fault));
+        let faults = faults.map(|fault| u32::from(number(&self.simulation.budget, *fault)));
         let state = authority(&self.simulation.world).partition(self.scope.partition);
         let is_leaving = state.is_some_and(|state| state.leader.is_some_and(|id| state.removing.contains(&id)));
-        faults.into_iter().sum::<u32>() + u32::from(is_leaving)
+        faults.sum::<u32>() + u32::from(is_leaving)
     }
 
     pub fn draw_lateness(&mut self) {
@@ -212,7 +205,7 @@ impl<'c, 's> Race<'c, 's> {
         let mut candidates = Vec::new();
         for &fault in Fault::ALL {
             let is_affordable =
-                self.simulation.budget.left(fault).allows() && !(is_reserved && DEPOSING.contains(&fault));
+                self.simulation.budget.left(fault).allows() && !(is_reserved && can_replace_leader(fault));
             let can_be_caused = fault == Fault::Expiry && self.scope.causes_timeouts;
             if !is_affordable && !can_be_caused {
                 continue;
@@ -277,10 +270,14 @@ impl<'c, 's> Race<'c, 's> {
     }
 }
 
+fn can_replace_leader(fault: Fault) -> bool {
+    Fault::ENDING.contains(&fault) || DEPOSING.contains(&fault)
+}
+
 fn kind_of(action: &Action<Kafka>) -> Key {
     match action {
         Action::Fire(_, timer) => Key::of((0, discriminant(timer))),
-        Action::Environment(Event::Disk(_, event)) => Key::of((1, discriminant(event))),
+        Action::Environment(Event::Disk(_, event) | Event::KillAndDisk(_, event)) => Key::of((1, discriminant(event))),
         Action::Environment(event) => Key::of((2, discriminant(event))),
         Action::Deliver(_) | Action::DeliverOverdue(_) | Action::Command(..) => Key::of(3),
     }

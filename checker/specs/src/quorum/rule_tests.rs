@@ -193,10 +193,7 @@ pub const ALL: &[RuleTest] = &[
         ..Config::new(3, rules, endless().without_end(Kind::Expiry).with(Kind::Cut, 2))
     }),
     raft(41, "voter_identity", "id", "leader-completeness", "KIP-853", |rules| {
-        let faults = Faults::entries(1)
-            .with(Kind::Election, 1)
-            .with(Kind::Kill, 1)
-            .with(Kind::Wipe, 1);
+        let faults = Faults::entries(1).with(Kind::Election, 1).with(Kind::Wipe, 1);
         Config::new(3, rules, faults)
     }),
     coarse(41, "reconfig_gate", "none", "leader-completeness", "KIP-853", |rules| {

@@ -29,7 +29,6 @@ use crate::input::{self, TOUR};
 use crate::parts::Parts;
 use crate::process::{crash, interrupt};
 use crate::search_host::SearchHost;
-use crate::subject::crash_for_each_wipe;
 use limits::{apply_flags, refuse_explorer};
 use row::Row;
 use rules::RuleSet;
@@ -121,15 +120,7 @@ fn search(call: &mut Call<'_>, args: &Explore, set: RuleSet, time: Option<Durati
 }
 
 /// Searches one side of `sim compare` as this command would, so that the two never disagree.
-pub fn search_side(
-    call: &mut Call<'_>,
-    args: &Explore,
-    name: &str,
-    mut scenario: Scenario,
-) -> Result<Answer, CallError> {
-    if limits::is_tour(args) {
-        crash_for_each_wipe(&mut scenario.faults);
-    }
+pub fn search_side(call: &mut Call<'_>, args: &Explore, name: &str, scenario: Scenario) -> Result<Answer, CallError> {
     let side = name.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.', "-");
     let file = format!("{}-{side}", scenario.name);
     let mut set = rules::set_of(call, args, scenario);

@@ -399,8 +399,8 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
 /// - `later_rules`: With a list of releases, see `docs/json.md#limits-of-a-result`.
 /// - `hollow`: The reason for `inconclusive`.
 /// - `gaps`: See `docs/json.md#gaps`.
-/// - `assumes`: What an answer without a loss takes for granted, each with its `text` and its `name`: `no-lag`, `no-controller-failure`,
-///   `no-controller-loss` or `no-zookeeper-loss`.
+/// - `assumes`: What an answer without a loss takes for granted, each with its `text` and its `name`: `no-lag`, `no-controller-failure`
+///   or `no-zookeeper-loss`.
 /// - `stages`: The stages of the search, each with its `name` and its `events`. For `proof`, that is the work of the symbolic search.
 /// - `expected`: Whether the scenario expects this verdict.
 /// - `property`, `seed`, `trace`: The violated property, the seed of its run, and the path of its trace.

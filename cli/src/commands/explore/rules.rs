@@ -14,7 +14,7 @@ use crate::args::Explore;
 use crate::exit::CallError;
 use crate::idle_settings::warn_in_search;
 use crate::input::TOUR;
-use crate::subject::{crash_for_each_wipe, expect_on_tour, refuse_ignored_fields};
+use crate::subject::{expect_on_tour, refuse_ignored_fields};
 use crate::{input, overrides, steps};
 
 /// One scenario under one set of rules.
@@ -123,16 +123,11 @@ pub fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSe
     }
 }
 
-/// Applies the flags of this command to a scenario. The tour gets what a question needs: a consumer to ask about reads, and a
-/// crash for each disk that is wiped.
+/// Applies the flags of this command to a scenario. The tour gets a consumer if the question is about reads.
 pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallError> + '_ {
     |scenario| {
         overrides::faults(scenario, &args.faults)?;
-        let is_tour = is_tour(args);
-        if is_tour {
-            crash_for_each_wipe(&mut scenario.faults);
-        }
-        if is_tour && args.property.iter().any(|name| name == "no-read-loss") {
+        if is_tour(args) && args.property.iter().any(|name| name == "no-read-loss") {
             scenario.clients.push(Client::consumer("c2", &scenario.topics[0].name));
         }
         overrides::properties(scenario, &args.property)

@@ -39,7 +39,7 @@ kinds! {
     Expiry "expiry" "A leader has not heard from a majority for too long.";
     Kill "kill" "A process ends at once; what it wrote stays in the page cache.";
     Power "power" "A host loses power; each file keeps what was flushed, and perhaps more.";
-    Wipe "wipe" "The disk of a stopped member is replaced by an empty one.";
+    Wipe "wipe" "The disk of a member is replaced by an empty one. A running member stops at once.";
     Cut "cut" "Packets between two members vanish, both ways; nobody is told.";
     CutOneWay "cut-one-way" "Packets from one member to another vanish; nobody is told.";
     Reset "reset" "A connection breaks; both ends learn of it.";

@@ -7,20 +7,21 @@ use sim_core::{Action, Arrival, Broken, Hold, Input, Offer, Offers, Op, Queue};
 use super::{End, Fault, Kind, Layer, LinkHealing, Links, Local, Mark, MemberEvent, Quorum, Slot, environment};
 use crate::terms::members::{Lane, NodeId};
 
-/// Offers to end a running process. For a stopped process, offers to start it or to replace its disk.
+/// Offers to end a running process, or to start a stopped one, and to replace its disk. That ends a running process, too.
 pub fn of_process<M: Quorum>(config: &M::Config, id: NodeId, is_up: bool, out: &mut Offers<'_, M>) {
-    if is_up {
+    let wipe = if is_up {
         for (event, end, kind) in [
             (MemberEvent::Kill(id), End::Kill, Kind::Kill),
             (MemberEvent::Power(id), End::Power, Kind::Power),
         ] {
             out.push(ended(config, id, event, end).spending(Fault::Of(kind)));
         }
+        ended(config, id, MemberEvent::Wipe(id), End::Kill)
     } else {
         out.push(started(config, id));
-        let wipe = environment(MemberEvent::Wipe(id)).step(id, Input::Local(Local::Wipe));
-        out.push(wipe.spending(Fault::Of(Kind::Wipe)));
-    }
+        environment(MemberEvent::Wipe(id))
+    };
+    out.push(wipe.step(id, Input::Local(Local::Wipe)).spending(Fault::Of(Kind::Wipe)));
 }
 
 fn peers<M: Quorum>(config: &M::Config, id: NodeId) -> impl Iterator<Item = (NodeId, Lane)> {

@@ -63,7 +63,14 @@ impl Config {
     /// Returns true if a leader with a majority of followers must keep its leadership. This holds if the budget allows one election
     /// timeout and no fault that ends a leadership. A second timeout could hit a follower that the majority needs.
     pub fn leader_must_stay(&self) -> bool {
-        let others = [Kind::Expiry, Kind::Fail, Kind::Reconfigure, Kind::Kill, Kind::Power];
+        let others = [
+            Kind::Expiry,
+            Kind::Fail,
+            Kind::Reconfigure,
+            Kind::Kill,
+            Kind::Power,
+            Kind::Wipe,
+        ];
         self.followers == Layer::Attached
             && self.faults.left(Kind::Election) == Budget::Left(1)
             && others.iter().all(|kind| self.faults.left(*kind) == Budget::Left(0))

@@ -39,6 +39,7 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
     fault(Event::Power(id), Fault::Power, &|offer| {
         end(config, offer, id, End::Power)
     });
+    fault(Event::Wipe(id), Fault::Wipe, &|offer| destroy(config, offer, id));
     fault(Event::FailDisk(id), Fault::DirFail, &|offer| {
         let offer = end(config, offer, id, End::Kill).step(me, Input::Local(Local::Disk(Disk::Failed)));
         hosting::storage_failed(config, offer, id)
@@ -126,8 +127,13 @@ fn of_a_broker_that_is_down(config: &Config, id: BrokerId, life: &Life, out: &mu
     });
 }
 
+/// Ends a broker's process, and empties its data folder.
+pub(super) fn destroy(config: &Config, offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
+    wipe(config, end(config, offer, id, End::Kill), id)
+}
+
 /// Empties the data folder of a broker that is down.
-pub(super) fn wipe(config: &Config, offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
+fn wipe(config: &Config, offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
     let me = Node::Broker(id);
     let mut wipe = offer.step(me, Input::Local(Local::Wipe));
     if let Some(roster) = &config.quorum {

@@ -2,8 +2,8 @@
 
 use sim_core::{Action, Budget, Input, Offer};
 
-use super::hosting;
 use super::parts::Offers;
+use super::{broker, hosting};
 use crate::Kafka;
 use crate::config::Config;
 use crate::message::Command;
@@ -15,7 +15,7 @@ use crate::terms::disks::{
 };
 use crate::terms::faults::Fault;
 use crate::terms::ids::{BrokerId, Node, Partition};
-use crate::terms::{Disk, Event, Local};
+use crate::terms::{Disk, End, Event, Local};
 
 /// Whether a search has a budget for this fault. A script has no limit, and names each event itself.
 #[inline]
@@ -92,8 +92,15 @@ fn of_disks(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
     if config.faults.left(Fault::Damage) == Budget::Unlimited {
         return;
     }
-    let mut add = |spends: Option<Fault>, event| {
-        if spends.is_none_or(|fault| is_searched(config, fault)) {
+    let mut add = |spends: Option<Fault>, event: DiskEvent| {
+        if spends.is_some_and(|fault| !is_searched(config, fault)) {
+            return;
+        }
+        if life.is_up() && event.needs_closed_files() {
+            out.add(Action::Environment(Event::KillAndDisk(id, event)), spends, |offer| {
+                with_steps(config, broker::end(config, offer, id, End::Kill), id, event)
+            });
+        } else {
             let action = Action::Environment(Event::Disk(id, event));
             out.add(action, spends, |offer| with_steps(config, offer, id, event));
         }
@@ -105,10 +112,7 @@ fn of_disks(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
                 .iter()
                 .for_each(|at| add_fault(Fault::Damage, FileFault::Damage(*at, damage)));
         }
-        // A running broker would notice the others only after its end.
-        if !life.is_up() {
-            of_closed_files(add_fault);
-        }
+        of_closed_files(add_fault);
     }
     let working = LogDirectory::new(None);
     for index in (0..config.disks.directories).map(DirectoryIndex) {
@@ -173,20 +177,21 @@ fn of_directory(
             if !directory.is_full && (is_one_of_several || is_down) {
                 add(Some(Fault::FullDisk), DirectoryChange::Fill);
             }
-            if is_down {
-                of_closed_directory(life, index, add);
-            }
+            of_shared_files(life, index, add);
         }
         Condition::Working | Condition::Failed | Condition::Dropped => {}
     }
 }
 
-/// The faults of a stopped broker's directory. The copy spends the fault, so that a search takes none that it cannot restore.
-fn of_closed_directory(life: &Life, index: DirectoryIndex, mut add: impl FnMut(Option<Fault>, DirectoryChange)) {
+/// The faults of the files that the replicas in a directory share, and its backup. The copy spends the fault, so that a search takes
+/// none that it cannot restore.
+fn of_shared_files(life: &Life, index: DirectoryIndex, mut add: impl FnMut(Option<Fault>, DirectoryChange)) {
     for file in CheckpointFile::ALL {
         add(Some(Fault::RemoveFile), DirectoryChange::RemoveCheckpoint(file));
     }
-    add(Some(Fault::RemoveFile), DirectoryChange::RemoveMarker);
+    if !life.is_up() {
+        add(Some(Fault::RemoveFile), DirectoryChange::RemoveMarker);
+    }
     // All malformed checkpoint files have the same effect.
     add(
         Some(Fault::SpoilFile),

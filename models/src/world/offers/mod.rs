@@ -112,7 +112,9 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
                 Slot::Life(*id)
             }
             Event::Pause(id) | Event::Resume(id) | Event::Stall(id) | Event::Unstall(id) => Slot::Life(*id),
-            Event::FailDisk(id) | Event::FillDisk(id) | Event::Disk(id, _) => Slot::Life(*id),
+            Event::FailDisk(id) | Event::FillDisk(id) | Event::Disk(id, _) | Event::KillAndDisk(id, _) => {
+                Slot::Life(*id)
+            }
             Event::PowerAll | Event::PowerRack(_) | Event::WipeRack(_) => Slot::Faults,
             Event::CutRack(_) | Event::HealRack(_) => Slot::Links,
             Event::AddReplica(..) | Event::AddClient(_) | Event::AddBroker(_) => Slot::Ledger,

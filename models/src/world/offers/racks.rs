@@ -20,14 +20,16 @@ impl Config {
         rack.map_or(("", &[]), |(name, members)| (name, members))
     }
 
-    /// Returns the events of single nodes and links that the event of a rack consists of. Any other event is its own only part.
+    /// Returns the events of single nodes and links that a combined event, such as that of a rack, consists of. Any other event
+    /// is its own only part.
     ///
-    /// Differs from Kafka: in a search, the separate controllers of a destroyed rack keep their disks, and no ZooKeeper server fails
-    /// with its rack. This hides the loss of the metadata together with a majority of the voters.
+    /// Differs from Kafka: in a search, no ZooKeeper server fails with its rack. This hides the loss of the metadata together with a
+    /// majority of the servers.
     pub fn parts_of(&self, event: Event) -> Vec<Event> {
         let of_process = |member: &Node| match (*member, event) {
-            (Node::Broker(id), Event::WipeRack(_)) => alloc::vec![Event::Kill(id), Event::Wipe(id)],
+            (Node::Broker(id), Event::WipeRack(_)) => alloc::vec![Event::Wipe(id)],
             (Node::Broker(id), _) => alloc::vec![Event::Power(id)],
+            (Node::Voter(id), Event::WipeRack(_)) => alloc::vec![Event::WipeController(id)],
             (Node::Voter(id), _) => alloc::vec![Event::PowerController(id)],
             (Node::Controller | Node::Client(_) | Node::ZooKeeper | Node::Server(_), _) => Vec::new(),
         };
@@ -41,6 +43,7 @@ impl Config {
             Event::HealRack(node) => outer_links(self, node)
                 .map(|(one, other)| Event::Heal(one, other))
                 .collect(),
+            Event::KillAndDisk(id, change) => alloc::vec![Event::Kill(id), Event::Disk(id, change)],
             single => alloc::vec![single],
         }
     }
@@ -96,10 +99,10 @@ pub(super) fn of_links(config: &Config, links: &Links, out: &mut Offers<'_>) -> 
 
 fn add(config: &Config, event: Event, spends: Option<Fault>, out: &mut Offers<'_>) {
     let with_part = |offer: Offer<Kafka>, part| match part {
-        Event::Kill(id) => broker::end(config, offer, id, End::Kill),
         Event::Power(id) => broker::end(config, offer, id, End::Power),
-        Event::Wipe(id) => broker::wipe(config, offer, id),
+        Event::Wipe(id) => broker::destroy(config, offer, id),
         Event::PowerController(id) => raft_host::end_member(config, offer, config.roster().controller(id), End::Power),
+        Event::WipeController(id) => raft_host::destroy(config, offer, id),
         Event::Cut(one, other) => links::cut(config, offer, &[(one, other), (other, one)]),
         Event::Heal(one, other) => links::heal(config, offer, one, other),
         other => unreachable!("`{other}` is no part of the fault of a rack"),

@@ -90,13 +90,13 @@ fn of_log(config: &Config, id: NodeId, manager: &RaftManager, out: &mut Offers<'
 
 fn of_process(config: &Config, id: ControllerId, manager: &RaftManager, out: &mut Offers<'_>) {
     let member = config.roster().controller(id);
+    let wiping = Action::Environment(Event::WipeController(id));
     if !manager.member.is_up() {
         let start = Action::Environment(Event::StartController(id));
         out.add(start, cost_of_start(&manager.host), |offer| {
             start_member(config, offer, member)
         });
-        let wipe = environment(Event::WipeController(id)).spending(Fault::Wipe);
-        return out.push(wipe.step(Node::Voter(id), Input::Local(Local::WipeMember)));
+        return out.add(wiping, Some(Fault::Wipe), |offer| wipe(offer, id));
     }
     for (event, how, fault) in [
         (Event::KillController(id), End::Kill, Fault::Kill),
@@ -106,6 +106,7 @@ fn of_process(config: &Config, id: ControllerId, manager: &RaftManager, out: &mu
             end_member(config, offer, member, how)
         });
     }
+    out.add(wiping, Some(Fault::Wipe), |offer| destroy(config, offer, id));
     let resigns =
         config.pace == TimeModel::Clock && manager.member.leads() && config.roster().voters(&manager.log).len() > 1;
     let stop = Action::Environment(Event::StopController(id));
@@ -129,6 +130,15 @@ fn of_process(config: &Config, id: ControllerId, manager: &RaftManager, out: &mu
     out.add(Action::Environment(event), fault, |offer| {
         suspend_member(config, offer, member, timers, &traffic)
     });
+}
+
+/// Ends the process of a dedicated controller, and empties its data folder.
+pub(super) fn destroy(config: &Config, offer: Offer<Kafka>, id: ControllerId) -> Offer<Kafka> {
+    wipe(end_member(config, offer, config.roster().controller(id), End::Kill), id)
+}
+
+fn wipe(offer: Offer<Kafka>, id: ControllerId) -> Offer<Kafka> {
+    offer.step(Node::Voter(id), Input::Local(Local::WipeMember))
 }
 
 /// Timers of the active controller: sessions, leader balance and idle records.

@@ -18,6 +18,10 @@ const RECOVERY_POINT_TASK: &str = "kafka-recovery-point-checkpoint";
 
 impl Mapping<'_, '_> {
     pub(super) fn change_disk(&mut self, id: BrokerId, event: DiskEvent) {
+        // Such a step would stop Kafka's broker, and the model's still runs.
+        if event.needs_closed_files() && self.after.life(id).is_up() {
+            return;
+        }
         let located = match event {
             DiskEvent::Replica(partition, fault) => {
                 let logs = self.before.log(id, partition).zip(self.after.log(id, partition));

@@ -183,6 +183,9 @@ impl Mapping<'_, '_> {
             Event::FailDisk(id) => self.halt_with(id, DirectoryChange::Fail, 1),
             Event::FillDisk(id) => self.halt_with(id, DirectoryChange::Fill, self.after.config().disks.directories),
             Event::Wipe(id) => {
+                if self.before.life(id).is_up() {
+                    self.kill(id);
+                }
                 self.kafka.take(&Action::Wipe(id));
             }
             Event::Stop(id) if self.after.life(id).is_up() => self.stop(id),
@@ -190,11 +193,9 @@ impl Mapping<'_, '_> {
             Event::Stop(id) | Event::Kill(id) => self.kill(id),
             Event::Power(id) => self.lose_power(id),
             Event::PowerAll => self.lose_all_power(),
-            Event::PowerRack(_) | Event::WipeRack(_) => {
+            Event::PowerRack(_) | Event::WipeRack(_) | Event::KillAndDisk(..) => {
                 for part in self.after.config().parts_of(*event) {
-                    if !matches!(part, Event::Kill(id) if !self.before.life(id).is_up()) {
-                        self.happen(&part);
-                    }
+                    self.happen(&part);
                 }
             }
             Event::Merge(id) => {

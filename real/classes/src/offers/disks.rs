@@ -22,11 +22,12 @@ impl Run<'_> {
             return None;
         }
         match broker.locate(event)? {
-            DiskEvent::Replica(_, fault) => {
-                let is_possible = !broker.is_up() || matches!(fault, FileFault::Damage(..));
-                is_possible.then_some(Cost::Fault(budget_of_file(fault)[0]))
+            DiskEvent::Replica(_, fault) => Some(Cost::Fault(budget_of_file(fault)[0])),
+            DiskEvent::Directory(_, change)
+                if broker.is_up() && needs_stopped_broker(change) && !event.needs_closed_files() =>
+            {
+                None
             }
-            DiskEvent::Directory(_, change) if broker.is_up() && needs_stopped_broker(change) => None,
             DiskEvent::Directory(index, change) => self.directory_cost(broker, index, change),
         }
     }
@@ -51,7 +52,7 @@ impl Run<'_> {
             DirectoryChange::Fail => (Some(Fault::DirFail), true),
             DirectoryChange::Fill => (Some(Fault::FullDisk), !directory.is_full),
             // The copy spends the fault, so that a search takes none that it cannot restore.
-            DirectoryChange::Save(_) => (Some(Fault::Restore), !broker.is_up() && !directory.has_copy),
+            DirectoryChange::Save(_) => (Some(Fault::Restore), !directory.has_copy),
             DirectoryChange::SpoilCheckpoint(_) => (Some(Fault::SpoilFile), true),
             DirectoryChange::RemoveCheckpoint(_) | DirectoryChange::RemoveMarker => (Some(Fault::RemoveFile), true),
             DirectoryChange::Empty | DirectoryChange::Format | DirectoryChange::Add => return None,

@@ -58,7 +58,7 @@ impl Run<'_> {
             Action::Power(id, _) | Action::PowerLogs(id, _) => spends(Fault::Power, can_end(id) || is_down(id)),
             Action::PowerAll(_) => spends(Fault::PowerAll, !matches!(cluster.race, Some(Race::Stalled { .. }))),
             Action::KeepSegments(id, _) => free(broker(id).is_some()),
-            Action::Wipe(id) => spends(Fault::Wipe, is_down(id)),
+            Action::Wipe(id) => spends(Fault::Wipe, can_end(id) || is_down(id)),
             Action::Disk(id, event) => self.disk_cost(*id, *event),
             Action::Roll(id, of) => spends(Fault::Roll, can_run(id) && can_end(id) && can_roll(broker(id)?, *of)),
             Action::Stop(id) => spends(Fault::Stop, can_run(id) && cluster.broker(*id).stage == Stage::Serving),

@@ -16,6 +16,11 @@ const POSITIONS: [LogPosition; 3] = [LogPosition::First, LogPosition::Middle, Lo
 pub(super) fn of_broker(scenario: &Scenario, kind: Fault, broker: NodeId) -> Vec<Vec<Event>> {
     let (at, how, disk) = (None, StopKind::Clean, Disk::Kept);
     let (stop, start) = (Event::Stop { broker, how, at }, Event::Start { broker, disk, at });
+    let kill = Event::Stop {
+        broker,
+        how: StopKind::Kill,
+        at,
+    };
     let change = |directory, change| Event::ChangeDirectory {
         broker,
         directory,
@@ -42,15 +47,18 @@ pub(super) fn of_broker(scenario: &Scenario, kind: Fault, broker: NodeId) -> Vec
             single.chain([whole]).collect()
         }
         Fault::Restore => {
-            let restored = |one| until(one, LogDirChange::Copy, LogDirChange::Restore);
+            let restored = |one| {
+                let (copy, restore) = (change(one, LogDirChange::Copy), change(one, LogDirChange::Restore));
+                vec![copy, kill.clone(), restore, start.clone()]
+            };
             single.chain([None]).map(restored).collect()
         }
         _ => {
             let events = replicas(scenario, broker).flat_map(|replica| of_replica(kind, broker, replica));
-            // A broker notices the other faults only at a start.
+            // As in a search, the other faults stop their broker at once.
             let offered = |event| match kind {
                 Fault::Damage | Fault::Roll => vec![event],
-                _ => vec![stop.clone(), event, start.clone()],
+                _ => vec![kill.clone(), event, start.clone()],
             };
             events.map(offered).collect()
         }

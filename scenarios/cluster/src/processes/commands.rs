@@ -146,6 +146,10 @@ fn change_each(
         return refuse("a ZooKeeper server can only stop, crash, lose power and start");
     }
     for process in processes {
+        // The end of the process is a step of its own, as it is on a real host.
+        if let (ProcessChange::Wipe, Named::Node(id)) = (change, process) {
+            change_process(context, *id, ProcessChange::Kill);
+        }
         let single = ProcessCommand::Change(change, vec![*process], Vec::new());
         let is_done = !has_state_already(context, change, *process)
             && events_of(context.world(), &single)

@@ -27,7 +27,7 @@ pub const RACE: (&str, &str) = (
 /// Declares [`Faults`] with a field for each kind of the model.
 macro_rules! budget {
     ($($field:ident $(or $alias:literal)?: $kind:ident,)*) => {
-        /// Each number is the maximum of faults of its kind in one run, as in `faults: (crash: 1, wipe: 1)`. `--set faults.crash=2`
+        /// Each number is the maximum of faults of its kind in one run, as in `faults: (crash: 1, cut: 1)`. `--set faults.crash=2`
         /// changes one on the command line. `snapshot` needs a quorum of controllers, and the faults of racks need `racks`.
         /// `kill` and `expiry` are the older names of `crash` and `timeout`, and saved files still use them.
         ///

@@ -331,9 +331,12 @@ impl Narrator<'_> {
             (Action::Environment(terms::Event::Stop(broker)), _) if is_down(after, *broker) => {
                 Event::StoppedWhileStarting(*broker)
             }
-            (Action::Environment(terms::Event::FillDisk(_) | terms::Event::FailDisk(_)), _) => {
-                Event::Fault(sentence + ", which halts it")
-            }
+            (
+                Action::Environment(
+                    terms::Event::FillDisk(_) | terms::Event::FailDisk(_) | terms::Event::KillAndDisk(..),
+                ),
+                _,
+            ) => Event::Fault(sentence + ", which halts it"),
             _ if is_repair(action) => Event::Repair(sentence),
             _ => Event::Fault(sentence),
         }

@@ -31,8 +31,8 @@ pub(super) const PROCESSES: &[Sentence] = &[
     Sentence {
         template: "({node} [disk|data]|(disk|data) of {node}) is (wiped|replaced)",
         example: "the disk of broker 2 is wiped",
-        remark: "It is killed first, unless an earlier line has taken it down.",
-        meaning: |words| [taken_down(words), process(words, Happening::Wipe)].concat(),
+        remark: "A running node stops at once.",
+        meaning: wiped,
     },
     Sentence {
         template: "{node} (starts|is started|comes back|returns) [(with|on) (an empty|a new) disk]",
@@ -208,8 +208,14 @@ fn is_stopping(words: &Captures<'_>, node: &Who) -> bool {
     words.cast.has_gaps && !words.story.is_down(node) && matches!(last, Some(Event::Process(_, Happening::Stop)))
 }
 
+/// A wipe would end a controlled shutdown early, so it waits for one that an earlier line has begun.
+fn wiped(words: &Captures<'_>) -> Vec<Clause> {
+    let end = is_stopping(words, &words.who("node")).then(|| taken_down(words));
+    [end.unwrap_or_default(), process(words, Happening::Wipe)].concat()
+}
+
 fn started(words: &Captures<'_>) -> Vec<Clause> {
-    let wipe = words.has("disk").then(|| process(words, Happening::Wipe));
+    let wipe = words.has("disk").then(|| wiped(words));
     [wipe.unwrap_or_default(), process(words, Happening::Start)].concat()
 }
 

@@ -38,15 +38,17 @@ fn halt(cause: Option<&Happening>) -> Option<Halt> {
         | Happening::Power(_)
         | Happening::PowerAll
         | Happening::PowerRack(_)
+        | Happening::Wipe(_)
+        | Happening::KillAndDisk(..)
         | Happening::WipeRack(_)
         | Happening::CutRack(_)
         | Happening::HealRack(_)
         | Happening::KillController(_)
+        | Happening::WipeController(_)
         | Happening::PowerController(_) => Some(Halt::Abrupt),
         Happening::FailDisk(_) | Happening::FillDisk(_) | Happening::Disk(..) => Some(Halt::FailedDisk),
         Happening::Start(..)
         | Happening::Stop(..)
-        | Happening::Wipe(..)
         | Happening::Pause(..)
         | Happening::Resume(..)
         | Happening::Stall(..)
@@ -63,7 +65,6 @@ fn halt(cause: Option<&Happening>) -> Option<Halt> {
         | Happening::PowerZooKeeper(..)
         | Happening::StartZooKeeper(..)
         | Happening::StartController(..)
-        | Happening::WipeController(..)
         | Happening::StopController(..)
         | Happening::PauseController(..)
         | Happening::ResumeController(..)

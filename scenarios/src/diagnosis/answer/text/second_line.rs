@@ -14,23 +14,9 @@ use crate::diagnosis::gaps::Gap;
 impl Answer {
     /// Names what the scenario asks for, and what has had less effect than a user would expect.
     pub(super) fn without_effect(&self) -> Vec<String> {
-        let never = |fault| match fault {
-            Fault::Wipe | Fault::Shorten | Fault::RemoveFile | Fault::SpoilFile => {
-                format!("The fault {fault} NEVER HAPPENED: it needs a stopped broker, as with crash=1 or stop=1.")
-            }
-            Fault::Restore => {
-                format!("The fault {fault} NEVER HAPPENED: it needs two stops of a broker, as with crash=2.")
-            }
-            _ => format!("The fault {} NEVER HAPPENED.", current_name(fault.name())),
-        };
+        let never = |fault: Fault| format!("The fault {} NEVER HAPPENED.", current_name(fault.name()));
         let mut sentences: Vec<String> = self.unused_faults().map(never).collect();
 
-        if self.scenario.faults.wipe > 0 && self.unused_faults().all(|fault| fault != Fault::Wipe) {
-            sentences.push("A wipe empties only the disk of a broker that has already stopped.".to_owned());
-        }
-        if self.scenario.faults.restore > 0 && self.unused_faults().all(|fault| fault != Fault::Restore) {
-            sentences.push("The search takes no backup of a running broker.".to_owned());
-        }
         if self.lacks_producer() {
             sentences.push("The scenario has NO PRODUCER, so it has no record to lose.".to_owned());
             sentences.extend(phrases::how_to_add_producer(&self.scenario));
