@@ -2,17 +2,21 @@
 
 use std::collections::BTreeMap;
 
-use models::Kafka;
+use models::config::TimeModel;
 use models::message::Command;
-use models::terms::Event;
-use models::terms::disks::{DirectoryChange, DiskEvent};
+use models::state::directories::Condition;
+use models::state::slots::{Slot, Value};
+use models::terms::disks::{DirectoryChange, DirectoryIndex, DiskEvent};
 use models::terms::faults::Fault;
-use models::terms::ids::{ClientId, Node};
+use models::terms::ids::{BrokerId, ClientId, Node};
+use models::terms::{Disk, Event};
+use models::{Kafka, World};
 use sim_core::trace::{Decision, perform};
 use sim_core::{Action, Scratch};
 use sim_formats::build::{ClusterSetup, commands};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::{Client, Expectation, Faults, Scenario};
+use sim_steps::disks::{budget_of_directory, budget_of_file};
 
 use crate::diagnosis::case::Case;
 
@@ -40,13 +44,13 @@ pub fn small_scenario(case: &Case) -> Scenario {
 pub(crate) fn spent(built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Faults {
     let (mut world, mut scratch) = (crate::diagnosis::case::first_world(built), Scratch::default());
     let mut faults = Faults::default();
-    for decision in decisions {
-        let fault = match decision.action {
-            // The budget pays only for the copy of a stopped broker, but shrinking can leave one of a running broker.
-            Action::Environment(Event::Disk(_, DiskEvent::Directory(_, DirectoryChange::Save(_)))) => {
-                Some(Fault::Restore)
-            }
-            _ => world.find(&decision.action).and_then(|offer| offer.spends),
+    for (position, decision) in decisions.iter().enumerate() {
+        // With a clock, the end of a process is always a step of its own.
+        let is_part_of_next = built.config.pace == TimeModel::Clock && begins_fault_of_disk(&decisions[position..]);
+        let fault = if is_part_of_next {
+            None
+        } else {
+            fault_of(&world, &decision.action)
         };
         if perform(&mut world, decision, &mut scratch).is_err() {
             break;
@@ -56,6 +60,57 @@ pub(crate) fn spent(built: &ClusterSetup, decisions: &[Decision<Kafka>]) -> Faul
         }
     }
     faults
+}
+
+/// Whether the first step kills a node for a fault of its disk, which follows before the node starts again.
+fn begins_fault_of_disk(steps: &[Decision<Kafka>]) -> bool {
+    let mut events = steps.iter().filter_map(|step| match step.action {
+        Action::Environment(event) => Some(event),
+        _ => None,
+    });
+    match steps[0].action {
+        Action::Environment(Event::Kill(id)) => {
+            let mut while_down = events.take_while(|event| *event != Event::Start(id));
+            while_down.any(|event| match event {
+                Event::Disk(other, change) => other == id && change.needs_closed_files(),
+                _ => event == Event::Wipe(id),
+            })
+        }
+        Action::Environment(Event::KillController(id)) => {
+            let next = events.find(|event| [Event::StartController(id), Event::WipeController(id)].contains(event));
+            next == Some(Event::WipeController(id))
+        }
+        _ => false,
+    }
+}
+
+/// Returns the kind of fault that an action is. A script can cut links and change files at any time, and then spends no budget.
+fn fault_of(world: &World<'_>, action: &Action<Kafka>) -> Option<Fault> {
+    let of_budget = world.find(action)?.spends;
+    let Action::Environment(event) = *action else {
+        return of_budget;
+    };
+    match event {
+        Event::Cut(..) => Some(Fault::Cut),
+        Event::CutOneWay(..) => Some(Fault::CutOneWay),
+        Event::Disk(_, DiskEvent::Replica(_, fault)) => budget_of_file(fault).first().copied(),
+        Event::Disk(id, DiskEvent::Directory(index, DirectoryChange::Replace | DirectoryChange::Drop))
+            if has_failed(world, id, index) =>
+        {
+            None
+        }
+        Event::Disk(_, DiskEvent::Directory(_, change)) => budget_of_directory(change).first().copied(),
+        _ => of_budget,
+    }
+}
+
+/// Whether a log directory has failed, so that its replacement is a repair.
+fn has_failed(world: &World<'_>, broker: BrokerId, index: DirectoryIndex) -> bool {
+    let Value::Life(life) = world.get(Slot::Life(broker)) else {
+        return false;
+    };
+    let directory = life.directories.as_ref().and_then(|all| all.get(index));
+    life.disk == Disk::Failed || directory.is_some_and(|directory| directory.condition == Condition::Failed)
 }
 
 /// Returns the number of faults of all kinds.

@@ -24,7 +24,7 @@ pub fn budget_of_file(fault: FileFault) -> &'static [Fault] {
 }
 
 /// Returns the budget that a change of a directory belongs to. The end of a fault has none.
-pub(crate) fn budget_of_directory(change: DirectoryChange) -> &'static [Fault] {
+pub fn budget_of_directory(change: DirectoryChange) -> &'static [Fault] {
     match change {
         DirectoryChange::Fail | DirectoryChange::Empty | DirectoryChange::Replace | DirectoryChange::Drop => {
             &[Fault::DirFail]
