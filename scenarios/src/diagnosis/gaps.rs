@@ -11,6 +11,7 @@ use models::rules::defects::behind_closed_races;
 use models::rules::{Exercised, plane};
 use models::terms::faults::Fault;
 use sim_core::trace::perform;
+use sim_core::words::{labelled_list, plural};
 use sim_core::{Budget, Scratch};
 use sim_explorer::CAUSES_OF_TIMEOUTS;
 use sim_formats::build::{ClusterSetup, commands};
@@ -107,9 +108,8 @@ impl Gaps {
         exercise.reached.0 |= reached_by_prelude(scenario).unwrap_or(0);
         let allowed = Fault::ALL.iter().copied();
         let allowed = allowed.filter(|fault| *fault != Fault::Admin && config.faults.left(*fault).allows());
-        let (fired, unused): (Vec<Fault>, Vec<Fault>) = allowed.partition(|fault| {
-            exercise.fired & 1 << *fault as u32 != 0 && (*fault != Fault::Restore || can_stop_twice(config))
-        });
+        let (fired, unused): (Vec<Fault>, Vec<Fault>) =
+            allowed.partition(|fault| exercise.fired & 1 << *fault as u32 != 0);
         let admin = scenario.faults.admin.iter();
         let (refused, others): (Vec<_>, Vec<_>) = admin.partition(|command| is_refused(config, command, exercise));
         let is_checked = |mechanism: &Mechanism| built.properties.iter().any(|own| own.name == mechanism.property);
@@ -136,8 +136,12 @@ impl Gaps {
         let is_main = |mechanism: &&Mechanism| {
             has_nothing_else || scenario.properties.iter().any(|name| name == mechanism.property)
         };
-        let main_question = if fired.is_empty() && !unused.is_empty() && others.is_empty() {
-            Some("no fault of the budget ever happens".to_owned())
+        // A roll is no fault. Its number only bounds the segments.
+        let missed = unused.iter().filter(|fault| **fault != Fault::Roll);
+        let missed: Vec<&str> = missed.map(|fault| current_name(fault.name())).collect();
+        let main_question = if !missed.is_empty() {
+            let happen = plural(missed.len(), "happens", "happen");
+            Some(format!("{} never {happen}", labelled_list("the fault", missed)))
         } else if refused.iter().any(|command| is_change(&command)) && !others.iter().any(|command| is_change(&command))
         {
             Some("no command of the operator ever succeeds".to_owned())
@@ -157,23 +161,13 @@ impl Gaps {
     }
 }
 
-/// Whether the faults can stop a broker twice. A restored disk needs that, because within one stop it equals its copy.
+/// Whether the faults can stop a broker twice.
 fn can_stop_twice(config: &Config) -> bool {
-    let stops = [
-        Fault::Kill,
-        Fault::Stop,
-        Fault::Power,
-        Fault::PowerAll,
-        Fault::DirFail,
-        Fault::FullDisk,
-        Fault::RackPower,
-        Fault::RackWipe,
-    ];
     let number = |fault| match config.faults.left(fault) {
         Budget::Left(number) => usize::from(number),
         Budget::Unlimited => 2,
     };
-    stops.into_iter().map(number).sum::<usize>() >= 2
+    Fault::ENDING.into_iter().map(number).sum::<usize>() >= 2
 }
 
 /// Returns the witnesses of the steps that a search has continued, as bits. A record that they have acknowledged can be lost later.
