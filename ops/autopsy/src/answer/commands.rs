@@ -34,8 +34,8 @@ pub(super) fn elect(targets: &[Target]) -> Vec<String> {
     let row = |target: &Target| json!({ "topic": target.topic, "partition": target.index });
     let content = json!({ "partitions": targets.iter().map(row).collect::<Value>() });
     vec![
-        format!("echo '{content}' > elect.json"),
-        format!("{ELECT} --path-to-json-file elect.json"),
+        format!("echo '{content}' > sim-elect.json"),
+        format!("{ELECT} --path-to-json-file sim-elect.json"),
     ]
 }
 
@@ -54,8 +54,8 @@ fn reassignment(flags: &str, targets: &[Target]) -> Vec<String> {
         |target: &Target| json!({ "topic": target.topic, "partition": target.index, "replicas": target.replicas });
     let content = json!({ "version": 1, "partitions": targets.iter().map(row).collect::<Value>() });
     vec![
-        format!("echo '{content}' > replicas.json"),
-        format!("{REASSIGN} {flags} --reassignment-json-file replicas.json"),
+        format!("echo '{content}' > sim-replicas.json"),
+        format!("{REASSIGN} {flags} --reassignment-json-file sim-replicas.json"),
     ]
 }
 
@@ -90,9 +90,9 @@ pub(super) fn print_records(broker: BrokerId, partition: &str, log: &StoredLog) 
     let mut lines = vec![format!("ls LOG_DIR/{partition}/*.log | xargs -n1 {print} >> {output}")];
     for (base, segment) in &log.segments {
         lines.extend(segment.positions_after_damage().into_iter().map(|position| {
-            let rest = format!("BACKUP_DIR/{base:020}.log");
+            let (folder, rest) = (new_folder("rest", broker), format!("$to/{base:020}.log"));
             format!(
-                "tail -c +{} LOG_DIR/{partition}/{base:020}.log > {rest} && {print} {rest} >> {output}",
+                "{folder} && tail -c +{} LOG_DIR/{partition}/{base:020}.log > {rest} && {print} {rest} >> {output}",
                 position + 1
             )
         }));
@@ -109,10 +109,18 @@ pub(super) fn resending(entry: PartitionEntry<'_>) -> &'static str {
     }
 }
 
-/// Returns the line that copies the folders of these partitions on one broker. It never overwrites an earlier copy.
+/// Returns the commands that make the folder `$to`. It is new in each run, so no line overwrites an earlier copy.
+fn new_folder(purpose: &str, broker: BrokerId) -> String {
+    format!("to=BACKUP_DIR/{purpose}$(date +%s%N)of{broker} && mkdir $to")
+}
+
+/// Returns the line that copies the folders of these partitions on one broker.
 pub(super) fn copy(broker: BrokerId, partitions: &[String]) -> String {
     let folders = joined(partitions.iter().map(|name| format!("LOG_DIR/{name}")), " ");
-    format!("to=BACKUP_DIR/copy$(date +%s%N)of{broker} && mkdir $to && cp -a {folders} $to/  # broker {broker}")
+    format!(
+        "{} && cp -a {folders} $to/  # broker {broker}",
+        new_folder("copy", broker)
+    )
 }
 
 /// Returns the line that gives a stopped broker the log of another one. Without indexes, a start validates each segment.
@@ -122,7 +130,8 @@ pub(super) fn replace(broker: BrokerId, source: BrokerId, partition: &str) -> St
     format!("mkdir -p {folder} && mv {folder} BACKUP_DIR/{partition}-of-{broker} && {fetch}  # broker {broker}")
 }
 
-/// Returns the line that writes a segment again without its damage. A second run finds another size, and does nothing.
+/// Returns the line that copies a segment, and only then writes it again without its damage. A second run finds another size,
+/// and does nothing.
 ///
 /// Kafka accepts the gap in the offsets as it does after a compaction, and builds the missing indexes at its start.
 pub(super) fn remove_flaws(broker: BrokerId, segment: &str, size: u64, flaws: &[Flaw]) -> String {
@@ -131,7 +140,10 @@ pub(super) fn remove_flaws(broker: BrokerId, segment: &str, size: u64, flaws: &[
     let parts = starts.zip(ends).filter(|(start, end)| start < end || *start == 0);
     let parts = parts.map(|(start, end)| format!("head -c {end} $f.log | tail -c +{}", start + 1));
     let write = format!("({}) > $f.new && mv $f.new $f.log", joined(parts, " && "));
-    format!("f=LOG_DIR/{segment} && [ $(wc -c < $f.log) -eq {size} ] && {write} && rm -f $f.*index  # broker {broker}")
+    let keep = format!("{} && cp -a $f.* $to/", new_folder("damaged", broker));
+    format!(
+        "f=LOG_DIR/{segment} && [ $(wc -c < $f.log) -eq {size} ] && {keep} && {write} && rm -f $f.*index  # broker {broker}"
+    )
 }
 
 /// Returns a sentence with its commands, each on a line of its own.

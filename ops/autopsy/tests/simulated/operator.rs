@@ -25,7 +25,7 @@ pub fn carry_out(site: &mut Site, answer: &str) -> Result<(), String> {
         } else if order.starts_with("replace the shorter logs") {
             // The model cannot copy files between brokers, so recordings of real clusters test this step.
             return Ok(());
-        } else if order.starts_with("tail -c") || order.starts_with("f=log_dir") {
+        } else if order.contains("tail -c") {
             // The files of the model have no bytes, and these lines change no intact batch.
         } else if line.starts_with("      ") {
             let result = site.try_line(&line.trim().replace("HOST:PORT", "kafka4:9092"));
