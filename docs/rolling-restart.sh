@@ -58,10 +58,12 @@ restart() { # topic name round...: a round has brokers such as 1,4
     for n in ${round//,/ }; do wait "${pid[$n]}" || true; start "$n"; done
     listens ${round//,/ }
     in_sync
-    "$bin/kafka-leader-election.sh" --bootstrap-server "$servers" --election-type preferred --all-topic-partitions > /dev/null 2>&1 || true
   done
+  # The election comes once, at the end: a stop right after it can lose a record (findings/missed-deposition.md).
+  "$bin/kafka-leader-election.sh" --bootstrap-server "$servers" --election-type preferred --all-topic-partitions > /dev/null 2>&1 || true
   local seconds=$((SECONDS - begin)) written refused failed isr
-  sleep 5; kill "${pid[producer]}"; wait "${pid[producer]}" 2> /dev/null || true; unset 'pid[producer]'
+  # The brokers learn of the election before the next restart begins.
+  sleep 10; kill "${pid[producer]}"; wait "${pid[producer]}" 2> /dev/null || true; unset 'pid[producer]'
   written=$(awk '/records sent,/ { sum += $1 } END { print sum + 0 }' "$dir/writes")
   refused=$(grep -c NOT_ENOUGH_REPLICAS "$dir/writes" || true)
   failed=$(grep -c '^org.apache.kafka.*Exception' "$dir/writes" || true)
@@ -73,7 +75,7 @@ restart() { # topic name round...: a round has brokers such as 1,4
 }
 planned() { # topic: the rounds of the plan
   topics --describe --topic "$1" > "$dir/table"
-  "$sim" plan restart "$dir/table" >&2
+  "$sim" plan restart "$dir/table" >&2 || return
   "$sim" plan restart "$dir/table" --format json | grep -o '"restart":\[[0-9,]*\]' | tr -dc '0-9,\n'
 }
 
@@ -88,7 +90,8 @@ placed=$(for _ in 1 2 3 4 5 6 7 8 9 10; do printf '%s,' 1:2:3 5:3:4 3:4:2 1:5:3;
 until topics --create --if-not-exists --topic racks --replica-assignment "${placed%,}" --config min.insync.replicas=2 2> /dev/null; do sleep 1; done
 in_sync
 say "40 partitions in three racks, as planned"
-mapfile -t rounds < <(planned racks)
+plan=$(planned racks) # The script ends here if there is no safe plan.
+mapfile -t rounds <<< "$plan"
 restart racks "three racks, planned" "${rounds[@]}"
 say "the same, one broker at a time"
 restart racks "three racks, one by one" 1 2 3 4 5

@@ -60,20 +60,15 @@ fn answer(folder: &Folder, line: &str) -> Value {
 
 #[test]
 fn a_restart_warns_of_a_removed_replica_in_the_elr_under_the_rules_that_keep_it_there() {
-    let both = &["moved-elr", "missed-deposition"];
     check(
         "plan restart",
         &table(REMOVED_REPLICA_IN_ELR),
         &[
-            ("--release kraft-4.4", both),
-            ("--release kraft-4.0 --set elr=on", both),
-            ("--release kraft-4.0", &["missed-deposition"]),
-            ("--release kraft-4.4 --set elr_assigned=on", &["missed-deposition"]),
-            ("--release kraft-4.4 --set elr=off", &["missed-deposition"]),
-            (
-                "--release kraft-4.4 --set follower_ends=forgotten-after-gap",
-                &["moved-elr"],
-            ),
+            ("--release kraft-4.4", &["moved-elr"]),
+            ("--release kraft-4.0 --set elr=on", &["moved-elr"]),
+            ("--release kraft-4.0", &[]),
+            ("--release kraft-4.4 --set elr_assigned=on", &[]),
+            ("--release kraft-4.4 --set elr=off", &[]),
             ("--release zk-3.9", &[]),
         ],
     );
@@ -84,12 +79,12 @@ fn a_restart_follows_the_feature_levels_beside_its_table() {
     // A cluster of 4.4 that has kept the levels of 3.9.
     let features = describe_levels(Release::new(4, 4), &Release::new(3, 9).default_levels(), 7);
     let input = table(REMOVED_REPLICA_IN_ELR) + &features.stdout_text();
-    check("plan restart", &input, &[("", &["missed-deposition"])]);
+    check("plan restart", &input, &[("", &[])]);
 }
 
 #[test]
 fn both_plans_warn_against_setting_min_isr_under_the_rules_that_clear_the_elr() {
-    for command in ["plan restart --set follower_ends=forgotten-after-gap", "plan recover"] {
+    for command in ["plan restart", "plan recover"] {
         check(
             command,
             &table(WAITS_FOR_THE_ELR),

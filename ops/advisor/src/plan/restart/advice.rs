@@ -79,9 +79,11 @@ fn more_replicas(layout: &Layout, partition: &Partition, load: &mut BTreeMap<u32
         *load.entry(best).or_default() += 1;
         all.push(best);
     }
+    // A change of min.insync.replicas can clear the ELR of a partition without a leader, which then gets none again.
+    let may_lower = replicas > 1 && layout.partitions.iter().all(|one| one.leader.is_some());
     Change::AddReplicas {
         on: all.split_off(replicas),
         count,
-        min_isr: (replicas > 1).then_some(replicas - 1),
+        min_isr: may_lower.then_some(replicas - 1),
     }
 }

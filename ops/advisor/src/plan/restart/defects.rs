@@ -1,7 +1,7 @@
 //! Defects of Kafka that a rolling restart can trigger. The page `docs/findings.md` describes them.
 
 use models::rules::RulesInForce;
-use models::rules::defects::{Defect, MIN_ISR, MISSED_DEPOSITION, MOVED_ELR};
+use models::rules::defects::{Defect, MIN_ISR, MOVED_ELR};
 
 use super::super::Layout;
 use super::advice::Change;
@@ -15,7 +15,7 @@ struct Trigger {
     advice: &'static str,
 }
 
-const TRIGGERS: [Trigger; 4] = [
+const TRIGGERS: [Trigger; 3] = [
     Trigger {
         defect: &MOVED_ELR,
         applies: |layout, _| {
@@ -39,12 +39,6 @@ const TRIGGERS: [Trigger; 4] = [
                 || plan.blocked.iter().any(|one| lowers(&one.change))
         },
         advice: "set min.insync.replicas only while all partitions have a leader: the others never get one again",
-    },
-    Trigger {
-        defect: &MISSED_DEPOSITION,
-        applies: |_, plan| plan.rounds.len() > 1,
-        advice: "leave 10 seconds between an election of preferred leaders and the next stop: a leader that misses both \
-                 can acknowledge a record that its followers have cut off",
     },
 ];
 

@@ -157,6 +157,7 @@ fn play(base: &Scenario, layout: &Layout, plan: &Plan, indexes: &[usize]) -> Res
             begin = (operator.cluster.decisions().len(), operator.cluster.now());
         }
     }
+    operator.elect_preferred_leaders();
     operator.cluster.wait(Span::from_s(2));
     let since = |outage: &&sim_cluster::Outage| {
         outage
@@ -262,12 +263,16 @@ impl Operator<'_> {
         }
         self.wait_until(|operator| operator.lagging_partitions().is_empty());
         self.stuck.extend(self.lagging_partitions());
+        true
+    }
+
+    /// Moves the leaders back, which a plan does once, after its last round.
+    fn elect_preferred_leaders(&mut self) {
         let elected = self
             .cluster
             .submit("kafka-leader-election --election-type preferred --all-topic-partitions");
         elected.expect("all releases in the simulator have preferred elections");
         self.cluster.wait(Span::from_s(1));
-        true
     }
 
     fn wait_until(&mut self, is_done: impl Fn(&Self) -> bool) {
