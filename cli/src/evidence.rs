@@ -4,8 +4,10 @@ use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use autopsy::world::{Moment, table};
-use autopsy::{Answer, Error, History, Options, Verdict};
-use scenarios::diagnosis::answer::Exit;
+use autopsy::{Answer, Error, History, Options};
+use checker::properties::Harm;
+use scenarios::diagnosis::answer::text::Line;
+use scenarios::diagnosis::answer::{Exit, Verdict};
 use serde_json::{Value, json};
 use sim_live::Gap;
 use sim_text::input::quote::quoted;
@@ -110,16 +112,21 @@ impl ClusterEvidence {
         }
     }
 
+    /// Says why these files, or this running cluster, allow no all-clear.
+    pub fn doubt(&self) -> Option<&'static str> {
+        if self.unreported.as_ref().is_some_and(|gaps| !gaps.is_empty()) {
+            return Some("the cluster has not reported all that this answer needs");
+        }
+        let is_quorum_unknown = self.autopsy.as_ref().is_some_and(Answer::is_quorum_unknown);
+        is_quorum_unknown.then_some("the files do not show whether the quorum works")
+    }
+
     /// Like [`Call::answer`], with the parts that a running cluster has not sent.
     pub fn answer(&self, call: &mut Call<'_>, report: &impl Report, exit: Exit) -> CommandResult {
-        let Some(gaps) = &self.unreported else {
-            return call.answer(report, exit);
-        };
-        let is_in_doubt = exit == Exit::Expected && !gaps.is_empty();
-        call.answer(
-            &WithGaps(gaps, report),
-            if is_in_doubt { Exit::Inconclusive } else { exit },
-        )
+        match &self.unreported {
+            Some(gaps) => call.answer(&WithGaps(gaps, report), exit),
+            None => call.answer(report, exit),
+        }
     }
 
     /// Like [`Self::answer`], unless `obstacle` finds a reason in the answer of `sim autopsy` why the report would mislead.
@@ -136,22 +143,33 @@ impl ClusterEvidence {
         };
         call.out.gaps.extend(autopsy.not_modelled.iter().cloned());
         match (obstacle(autopsy), autopsy.caveat()) {
-            (Some(reason), _) => self.answer(call, &Overruled(report, reason, autopsy), self::exit(autopsy)),
+            (Some(reason), _) => {
+                let overruled = Overruled(report, reason, autopsy);
+                self.answer(call, &overruled, overruled.ruling().exit())
+            }
             (None, Some(caveat)) => self.answer(call, &WithCaveat(report, caveat), exit),
             (None, None) => self.answer(call, report, exit),
         }
     }
 }
 
-/// Returns the exit code of an answer. A table alone is a question about the present, so its lack of a past is no failure.
-pub fn exit(answer: &Answer) -> Exit {
+/// Returns the verdict of an autopsy in the words that all commands share.
+pub fn verdict(answer: &Answer) -> Verdict {
+    use autopsy::Verdict as Found;
     match answer.verdict {
-        Verdict::Healthy | Verdict::Truncated => Exit::Expected,
-        Verdict::Unknown if answer.is_sound_snapshot => Exit::Expected,
-        Verdict::Unknown => Exit::Inconclusive,
-        Verdict::Degraded | Verdict::Offline | Verdict::Stuck => Exit::Unexpected,
-        Verdict::AtRisk | Verdict::MaybeLost | Verdict::Lost => Exit::Unexpected,
+        Found::Healthy | Found::HealthyNow | Found::Truncated => Verdict::Healthy,
+        Found::Unknown => Verdict::Inconclusive,
+        Found::Degraded => Verdict::Degraded,
+        Found::Offline => Verdict::Outage,
+        Found::Stuck => Verdict::Harm(Harm::Stuck),
+        Found::AtRisk => Verdict::NotSafe,
+        Found::MaybeLost | Found::Lost => Verdict::Harm(Harm::Lost),
     }
+}
+
+/// Returns the verdict of an autopsy as its JSON has it, such as `at-risk`.
+pub fn word(answer: &Answer) -> String {
+    json!(answer.verdict).as_str().unwrap_or_default().to_owned()
 }
 
 /// An answer about a running cluster.
@@ -159,6 +177,10 @@ struct WithGaps<'a, R>(&'a [Gap], &'a R);
 
 impl<R: Report> Report for WithGaps<'_, R> {
     const SCHEMA: &'static str = R::SCHEMA;
+
+    fn verdict(&self) -> Option<Verdict> {
+        self.1.verdict()
+    }
 
     fn text(&self, out: &mut Output) {
         self.0.iter().for_each(|gap| out.line(gap));
@@ -186,11 +208,31 @@ impl<R: Report> Report for WithGaps<'_, R> {
 /// A report of an adviser, with the reason why the answer of `sim autopsy` overrules it. The JSON keeps its keys.
 struct Overruled<'a, R>(&'a R, &'static str, &'a Answer);
 
+impl<R> Overruled<'_, R> {
+    /// An obstacle is no all-clear, even if the autopsy finds no damage.
+    fn ruling(&self) -> Verdict {
+        match verdict(self.2) {
+            Verdict::Healthy => Verdict::Inconclusive,
+            other => other,
+        }
+    }
+}
+
 impl<R: Report> Report for Overruled<'_, R> {
     const SCHEMA: &'static str = R::SCHEMA;
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.ruling())
+    }
+
     fn text(&self, out: &mut Output) {
-        writeln!(out, "This is the answer of `sim autopsy`, because {}.\n", self.1);
+        let reason = format!(
+            "{}: this is the answer of `sim autopsy`, because {}",
+            self.ruling(),
+            self.1
+        );
+        out.line(Line::Whole("verdict", reason));
+        out.line("");
         // The command has named the settings that are not modelled already.
         let mut answer = self.2.clone();
         answer.not_modelled.clear();
@@ -213,6 +255,10 @@ struct WithCaveat<'a, R>(&'a R, String);
 
 impl<R: Report> Report for WithCaveat<'_, R> {
     const SCHEMA: &'static str = R::SCHEMA;
+
+    fn verdict(&self) -> Option<Verdict> {
+        self.0.verdict()
+    }
 
     fn text(&self, out: &mut Output) {
         out.line(&self.1);

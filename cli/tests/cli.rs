@@ -3,6 +3,7 @@
 mod advice;
 mod answer_key;
 mod answers;
+mod audit_laws;
 mod autopsy;
 mod browser;
 mod cause;

@@ -160,7 +160,10 @@ fn an_open_question_comes_first_and_decides_the_exit_code() {
     folder.write("features.txt", FEATURES);
     let ran = folder.line("plan upgrade features.txt");
     assert!(
-        ran.code == 3 && ran.stdout.starts_with("unknown   the release of"),
+        ran.code == 3
+            && ran
+                .stdout
+                .starts_with("verdict   INCONCLUSIVE\nunknown   the release of"),
         "{}",
         ran.stdout
     );

@@ -31,7 +31,8 @@ leader-epoch-checkpoint show how far the log of a crashed broker reaches at leas
 The logs of the controllers and their copies of the metadata log show which voters are down, and which has the longest log.
 
 The exit code is 1 if a partition or the quorum is in trouble, and 3 if the files show no problem but cannot rule one out. \
-The verdict `healthy` needs a current metadata log, both logs of each broker, and tool output that shows a working quorum.
+The verdict `healthy` needs a current metadata log, both logs of each broker, and tool output that shows a working quorum. \
+Tool output alone can give `healthy-now`, which says nothing about the past.
 
 --watch can warn of the bugs moved-elr, min-isr and replaced-target before they do harm, because those begin with a \
 decision of the controller. It cannot warn of a bug inside a broker.")]

@@ -4,8 +4,8 @@ use clap::{Args, ValueEnum};
 use sim_advisor::audit::{FaultKind, Limits};
 use sim_text::input::time_span::TimeSpan;
 
-use crate::args::RackWord;
 use crate::args::live::Live;
+use crate::args::{FailOn, RackWord};
 
 /// `sim audit`
 #[derive(Args, Debug)]
@@ -19,8 +19,9 @@ Examples:
   $ sim audit tour --racks 1=a,2=b,3=c
   $ sim audit tour --fixes
 
-That output does not name the release, so give it with --release. Otherwise the line `assumed` shows a guess. It does not show \
-the feature levels either, so without --features the audit assumes those of a new cluster.
+That output does not name the release, so give it with --release. Otherwise the audit guesses it from the columns, and assumes \
+neither KRaft nor eligible leader replicas (ELR) unless they show it. --release means a new cluster, so add --features for an \
+upgraded one.
 
 With -v, --fixes, --faults or --max-faults, a second table has the fewest faults in a row for each outcome. \
 Its column `hard` counts the faults that destroy data, which are power and wipe. The row for planned stops counts only the \
@@ -29,7 +30,7 @@ and with a script it also tests groups and transactions.
 
 A Compose file, a Strimzi resource and a running cluster show their settings. The audit then also counts the internal topics \
 that do not exist yet, and a topic with the defaults if there is no other. Storage that does not survive a pod or a container \
-stands in the first line, with exit code 3. So do an unknown image, voters that nobody can reach, and a mounted file that \
+makes the verdict INCONCLUSIVE. So do an unknown image, voters that nobody can reach, and a mounted file that \
 was not read.
 
 `--racks 3` spreads the brokers and the controllers in turn. With `--racks 2`, the controllers have a third site. A rack needs no broker, so you can try a third site by naming it only \
@@ -39,8 +40,8 @@ their own numbers, as in `--voters 1=a,2=b,3=c`. Brokers do not report the racks
 
 --fixes lists what each change gains and costs, and which bugs of Kafka it can trigger.
 
-The exit code is 0 even if a broker or a rack must not fail, so a script has to check `tables` and `assumption` in \
-the output of `--format json`.")]
+The exit code is 1 if the failure of one broker or rack can lose records (LOST), if an outage has begun (OUTAGE), or if a \
+reassignment cannot work (NOT SAFE). The rows for lagging followers, for several failures and for a blackout do not change it.")]
 pub struct Audit {
     /// Output of `kafka-topics --describe`, a Compose or Strimzi file, files as for `sim autopsy`, a scenario, or -.
     #[arg(default_value = "-", conflicts_with = "bootstrap_server")]
@@ -84,6 +85,9 @@ pub struct Audit {
     /// The controllers that vote, or with ZooKeeper its servers, each with its rack. A table does not show them.
     #[arg(long, value_name = "ID[=RACK],..", value_delimiter = ',', value_parser = voter)]
     pub voters: Vec<(u32, Option<String>)>,
+    /// The losses that give exit code 1 (default: any).
+    #[arg(long, value_name = "CAUSE", value_enum)]
+    pub fail_on: Option<FailOn>,
     /// Folder for traces (default: out).
     #[arg(long, value_name = "DIR", hide_short_help = true)]
     pub out: Option<String>,

@@ -113,7 +113,7 @@ Examples:
   $ kafka-topics.sh --bootstrap-server HOST:PORT --describe | sim plan recover -
   $ sim plan recover tour
 
-The exit code is 1 if a partition has no leader.")]
+The exit code is 1 if a partition has no leader, refuses writes, is stuck or is at risk.")]
 pub struct Recover {
     /// Output of `kafka-topics --describe`, a scenario, or - for standard input.
     #[arg(default_value = "-", conflicts_with = "bootstrap_server")]
@@ -126,12 +126,12 @@ pub struct Recover {
 /// `sim plan restart`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
-In each round, all partitions keep min.insync.replicas in-sync replicas. The plan is tested on a simulated cluster with \
-continuous writes.
+In each round, all partitions keep min.insync.replicas in-sync replicas, and at least two if they have three replicas or \
+more. The plan is tested on a simulated cluster with continuous writes.
 
 Examples:
   $ sim plan restart tour
-  $ sim plan restart tour --brokers 1,2 --keep 2
+  $ sim plan restart tour --brokers 1,2
 
 If a partition allows no such order, the plan names the change to make first, and the exit code is 1.")]
 pub struct Restart {
@@ -147,8 +147,8 @@ pub struct Restart {
     /// The `min.insync.replicas` of all topics, if the table does not show it.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub min_isr: Option<u16>,
-    /// Keep so many replicas in sync, even if min.insync.replicas is lower.
-    #[arg(long, value_name = "N", default_value = "1", value_parser = clap::value_parser!(u16).range(1..))]
+    /// Keep so many replicas in sync, even if min.insync.replicas is lower. With 1, one power loss can lose records.
+    #[arg(long, value_name = "N", default_value = "2", value_parser = clap::value_parser!(u16).range(1..))]
     pub keep: u16,
     /// Maximum number of brokers in a round.
     #[arg(long, value_name = "N", value_parser = parse::count)]

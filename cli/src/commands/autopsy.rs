@@ -6,6 +6,7 @@ use autopsy::watch::{Danger, Watch};
 use autopsy::world::Incident;
 use autopsy::{Answer, History, Options};
 use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::answer::text::Line;
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_formats::scenario::load::to_ron;
@@ -58,8 +59,11 @@ pub fn run(call: &mut Call<'_>, args: &Autopsy) -> CommandResult {
         Some(snapshot) => live::history(&snapshot, &args.paths, options)?,
         None => History::read(&example_outage::paths(call, &args.paths)?, &options)?,
     };
-    let answer = Answer::of(&history);
-    let exit = evidence::exit(&answer);
+    let mut answer = Answer::of(&history);
+    if cluster.doubt().is_some() {
+        answer.verdict = answer.verdict.max(autopsy::Verdict::Unknown);
+    }
+    let exit = evidence::verdict(&answer).exit();
     let saved = args.save.as_deref().map(|folder| save(&history, &answer, args, folder));
     let saved = saved.and_then(|saved| call.out.files.named(saved));
     let examined = Examined {
@@ -83,6 +87,7 @@ impl Report for Examined<'_> {
     const SCHEMA: &'static str = "sim.autopsy/1";
 
     fn text(&self, out: &mut Output) {
+        out.line(Line::Whole("verdict", evidence::word(self.answer)));
         out.text(self.answer.text(if self.args.all { usize::MAX } else { LINES_MAX }));
         if let Some(saved) = self.saved {
             print_saved(out, saved);

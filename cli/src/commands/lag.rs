@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use scenarios::diagnosis::answer::Verdict;
+use scenarios::diagnosis::answer::text::Line;
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_cluster::Entry;
@@ -14,7 +16,7 @@ use sim_tools::tools::groups::GroupView;
 
 use super::Call;
 use crate::args::Lag;
-use crate::exit::{CallError, CommandResult, expected_if, refuse_any};
+use crate::exit::{CallError, CommandResult, refuse_any};
 use crate::file_kind::File;
 use crate::input;
 use crate::pasted::unread;
@@ -57,17 +59,23 @@ pub fn run(call: &mut Call<'_>, args: &Lag) -> CommandResult {
             lag: (first.and_then(lag), last.and_then(lag)),
         });
     }
-    let exit = expected_if(groups.values().all(|status| *status <= Status::Warn));
+    let verdict = if groups.values().all(|status| *status <= Status::Warn) {
+        Verdict::Passed
+    } else {
+        Verdict::Failed
+    };
     let lags = LagReport {
+        verdict,
         tables: tables.len(),
         groups,
         partitions: judged,
     };
-    call.answer(&lags, exit)
+    call.answer(&lags, verdict.exit())
 }
 
 /// The status of each group and of each partition.
 struct LagReport<'t> {
+    verdict: Verdict,
     tables: usize,
     groups: BTreeMap<&'t str, Status>,
     partitions: Vec<PartitionStatus>,
@@ -76,7 +84,17 @@ struct LagReport<'t> {
 impl Report for LagReport<'_> {
     const SCHEMA: &'static str = "sim.lag/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.verdict)
+    }
+
     fn text(&self, out: &mut Output) {
+        let subject = if self.verdict == Verdict::Passed { "no" } else { "a" };
+        let summary = format!(
+            "{}: {subject} consumer has stopped, stalls, or has gone back",
+            self.verdict
+        );
+        out.line(Line::Prose("verdict", summary));
         for (group, status) in &self.groups {
             writeln!(out, "{group}   {}", status.of_group());
             let rows = self.partitions.iter().filter(|row| row.group == *group).map(|row| {

@@ -2,13 +2,15 @@
 
 use autopsy::Answer;
 use autopsy::world::Moment;
-use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::answer::Verdict;
+use scenarios::diagnosis::answer::text::Line;
 use serde_json::{Value, json};
 use sim_advisor::import::Files;
 use sim_advisor::infer::{Cause, Inference, explain};
 use sim_core::words::{counted, truncated_list};
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
+use sim_tools::tools::pasted::{PastedTopics, guess_release};
 use sim_tools::tools::view::TopicView;
 
 use super::Call;
@@ -25,21 +27,21 @@ const NAMES_MAX: usize = 8;
 pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
     let after_file = args.after.as_ref().unwrap_or(&args.before);
     let text = first_table(args)?;
-    let before = topics(&args.before, &text)?;
-    let after = topics(after_file, &read(after_file)?)?;
-    pasted::topics(&args.before, &text)?;
+    let before = pasted::topics(&args.before, &text)?;
+    let after = pasted::wanted_topics(after_file, &read(after_file)?)?;
+    // Eligible leader replicas may show only in the second table.
+    let guess = guess_release(before.dialect.max(after.dialect), None);
+    let (before, after) = (views(before), views(after));
     let mut files = Files::default();
-    if let Some(preset) = call.settings.preset() {
-        files.set_preset(preset);
-    }
+    files.set_preset(call.settings.preset().unwrap_or(guess));
     files.add_topics(&text);
     let imported = files.scenario("whence").map_err(CallError::io)?;
     let scenario = input::apply_overrides(imported.scenario, &args.before, &call.settings, |_| Ok(()), call.out)?;
     let explained = explain(&scenario, &before, &after, usize::from(args.max_events))?;
-    let exit = match (explained.sequences.is_empty(), explained.is_cut) {
-        (false, _) => Exit::Expected,
-        (true, true) => Exit::Inconclusive,
-        (true, false) => Exit::Unexpected,
+    let verdict = match (explained.sequences.is_empty(), explained.is_cut) {
+        (false, _) => Verdict::Explained,
+        (true, true) => Verdict::Inconclusive,
+        (true, false) => Verdict::NotExplained,
     };
     // Files of a cluster have the events themselves, also those after which the tables are the same again.
     let answer = match args.after {
@@ -48,15 +50,17 @@ pub fn run(call: &mut Call<'_>, args: &Whence) -> CommandResult {
     };
     let report = Sequences {
         args,
+        verdict,
         explained,
         answer,
     };
-    call.answer(&report, exit)
+    call.answer(&report, verdict.exit())
 }
 
 /// The shortest sequences of events between two tables.
 struct Sequences<'a> {
     args: &'a Whence,
+    verdict: Verdict,
     explained: Inference,
     answer: Option<Answer>,
 }
@@ -64,32 +68,26 @@ struct Sequences<'a> {
 impl Report for Sequences<'_> {
     const SCHEMA: &'static str = "sim.whence/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.verdict)
+    }
+
     fn text(&self, out: &mut Output) {
         let Sequences {
             args,
+            verdict,
             explained,
             answer,
         } = self;
-        let after = args.after.as_ref().unwrap_or(&args.before);
-        for (file, partitions) in [(&args.before, &explained.only_before), (after, &explained.only_after)] {
-            if !partitions.is_empty() {
-                writeln!(out, "only in {file}: {}", truncated_list(partitions, NAMES_MAX));
-            }
-        }
-        match explained.sequences.first().map(Vec::len) {
-            None if explained.is_cut => {
-                out.line("no answer: the search reached its limit before it had tried all sequences")
-            }
-            None => writeln!(
-                out,
-                "no sequence of up to {} does this",
-                counted(args.max_events, "event")
-            ),
-            Some(0) if answer.is_some() => out.line("all partitions end as they began"),
-            Some(0) => return out.line("the tables do not differ"),
-            Some(1) => out.line("1 event does this"),
-            Some(events) => writeln!(out, "{events} events do this"),
-        }
+        let summary = match explained.sequences.first().map(Vec::len) {
+            None if explained.is_cut => "the search reached its limit before it had tried all sequences".to_owned(),
+            None => format!("no sequence of up to {} does this", counted(args.max_events, "event")),
+            Some(0) if answer.is_some() => "all partitions end as they began".to_owned(),
+            Some(0) => "the tables do not differ".to_owned(),
+            Some(1) => "1 event does this".to_owned(),
+            Some(events) => format!("{events} events do this"),
+        };
+        out.line(Line::Prose("verdict", format!("{verdict}: {summary}")));
         for (at, events) in explained
             .sequences
             .iter()
@@ -99,9 +97,14 @@ impl Report for Sequences<'_> {
             let or = if at == 0 { "" } else { "or " };
             writeln!(out, "  {or}{}", words(events).join(", then "));
         }
+        let after = args.after.as_ref().unwrap_or(&args.before);
+        for (file, partitions) in [(&args.before, &explained.only_before), (after, &explained.only_after)] {
+            if !partitions.is_empty() {
+                writeln!(out, "only in {file}: {}", truncated_list(partitions, NAMES_MAX));
+            }
+        }
         if let Some(answer) = answer {
-            let verdict = json!(answer.verdict);
-            let verdict = verdict.as_str().unwrap_or_default();
+            let verdict = evidence::word(answer);
             writeln!(
                 out,
                 "the files have these events; `sim autopsy {}` explains the verdict `{verdict}`",
@@ -154,7 +157,6 @@ fn read(file: &str) -> Result<String, CallError> {
     input::text(file, Kind::Layout, input::TABLE_BYTES_MAX)
 }
 
-fn topics(file: &str, text: &str) -> Result<Vec<TopicView>, CallError> {
-    let table = pasted::wanted_topics(file, text)?;
-    Ok(table.topics.into_iter().map(|topic| topic.view).collect())
+fn views(table: PastedTopics) -> Vec<TopicView> {
+    table.topics.into_iter().map(|topic| topic.view).collect()
 }

@@ -1,11 +1,12 @@
 //! The cluster on which commands run: a scenario, or some brokers without topics.
 
-use models::rules::plane;
+use models::rules::{self, ControlPlane};
 use sim_advisor::import::DescribedFeatures;
 use sim_advisor::import::beside_notes::need_zookeeper;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_shell::notes::Notes;
 use sim_shell::verify::shown_brokers;
+use sim_tools::tools::pasted::{self, guess_release};
 
 use super::files;
 use crate::args::Run;
@@ -47,9 +48,22 @@ pub fn scenario(call: &mut Call<'_>, given: Option<&str>, brokers: Option<&Broke
 }
 
 /// Returns a cluster with the rules for a pasted table, beside which the output of `kafka-features describe` may stand.
-pub fn for_table(call: &mut Call<'_>, file: &str, text: &str) -> Result<Scenario, CallError> {
+/// `plane` is the control plane, if a flag of the command implies it.
+pub fn for_table(
+    call: &mut Call<'_>,
+    file: &str,
+    text: &str,
+    plane: Option<ControlPlane>,
+) -> Result<Scenario, CallError> {
     overrides::warn_of_topic_settings(call);
-    let base = default_cluster(call, None, false);
+    let needs_kraft = |key: &str| ["elr", "controllers"].contains(&key);
+    let has_kraft = DescribedFeatures::is_in(text) || call.settings.overridden_keys().any(needs_kraft);
+    let plane = plane.or(has_kraft.then_some(ControlPlane::Kraft));
+    let guess = guess_release(pasted::parse(text).dialect, plane);
+    let preset = call.settings.preset().unwrap_or(guess);
+
+    let mut base = default_cluster(call, None, rules::plane(preset) == Some("zk"));
+    guess.clone_into(&mut base.preset);
     let base = input::apply_overrides(base, "the cluster", &call.settings, |_| Ok(()), call.out)?;
     if DescribedFeatures::is_in(text) {
         input::with_features(base, file, text, &call.settings, call.out)
@@ -70,7 +84,11 @@ fn without_topics(
 
 /// Returns a cluster with these brokers. It has ZooKeeper if the commands or the preset need it.
 fn default_cluster(call: &Call<'_>, brokers: Option<&Brokers>, needs_zookeeper: bool) -> Scenario {
-    let has_zookeeper = needs_zookeeper || call.settings.preset().is_some_and(|preset| plane(preset) == Some("zk"));
+    let has_zookeeper = needs_zookeeper
+        || call
+            .settings
+            .preset()
+            .is_some_and(|preset| rules::plane(preset) == Some("zk"));
     let ids = brokers.map_or_else(|| vec![1, 2, 3], |brokers| brokers.0.clone());
     let control = if has_zookeeper {
         Control::ZooKeeper {

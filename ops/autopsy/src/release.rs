@@ -19,6 +19,8 @@ pub(crate) struct Release {
     pub logged_with_zookeeper: Option<&'static Preset>,
     /// The `metadata.version` in force. The software may be newer.
     pub level: Option<i64>,
+    /// The guess from the columns of a table of topics.
+    pub of_table: Option<&'static Preset>,
     /// Whether eligible leader replicas are turned on, if a file shows it.
     pub has_elr: Option<bool>,
 }
@@ -31,7 +33,12 @@ impl Release {
         self.given.or(supported).or(self.logged).or(self.level.map(of_level))
     }
 
-    /// Returns the preset whose rules judge.
+    /// Returns the preset whose rules judge the present state.
+    pub(crate) fn assumed(&self) -> &'static Preset {
+        self.known().or(self.of_table).unwrap_or_else(|| self.preset())
+    }
+
+    /// Returns the preset that a file or the user names, or else the newest one.
     pub(crate) fn preset(&self) -> &'static Preset {
         let newest = &FeatureRelease::newest(ControlPlane::Kraft).preset;
         self.known().unwrap_or(newest)
@@ -39,7 +46,7 @@ impl Release {
 
     /// Returns the rules of the cluster.
     pub(crate) fn rules(&self) -> RulesInForce {
-        self.given_rules.unwrap_or_else(|| self.rules_of(self.preset()))
+        self.given_rules.unwrap_or_else(|| self.rules_of(self.assumed()))
     }
 
     /// Returns the rules of a release with the features that this cluster has turned on.

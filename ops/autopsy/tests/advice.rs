@@ -118,7 +118,7 @@ fn no_broker_may_restart_while_zookeeper_is_silent() {
     history.set_zookeeper(None);
     history.set_silent_zookeeper();
     let answer = Answer::of(&history);
-    assert_eq!((answer.verdict, answer.is_sound_snapshot), (Verdict::Unknown, false));
+    assert_eq!(answer.verdict, Verdict::Unknown);
     assert_eq!(answer.obstacle(), Some("ZooKeeper may be down"));
     assert_says(&answer, &["Restart no broker until ZooKeeper answers"], &["metadata"]);
 }
@@ -301,7 +301,7 @@ fn intact_records_behind_an_unreadable_header_are_found_or_asked_for() {
         &blackout("zeroed-header"),
         &[
             "Save offsets 17 to 29 of bb-0",
-            "bb-0/00000000000000000000.log > BACKUP_DIR",
+            "bb-0/00000000000000000000.log > $to/",
             "Replace the shorter logs",
         ],
     );

@@ -42,7 +42,10 @@ fn no_selection_of_files_raises_a_false_alarm_or_names_a_wrong_offset() {
             }
             if truth["verdict"] == "healthy" {
                 assert!(
-                    matches!(answer.verdict, Verdict::Healthy | Verdict::Unknown),
+                    matches!(
+                        answer.verdict,
+                        Verdict::Healthy | Verdict::HealthyNow | Verdict::Unknown
+                    ),
                     "{name} {words:?}\n{}",
                     answer.text(20)
                 );

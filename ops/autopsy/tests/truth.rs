@@ -165,7 +165,7 @@ fn of_verdict(answer: &Answer, truth: &Value) -> Vec<String> {
     // Records that a person has deleted are an event, and no fault of the cluster.
     let is_on_request = is(&["lost"]) && truth["name"].as_str().unwrap().ends_with("-deleted");
     let is_right = match answer.verdict {
-        Verdict::Unknown => true,
+        Verdict::Unknown | Verdict::HealthyNow => true,
         Verdict::Healthy if is_on_request => !answer.cluster.is_empty() && !answer.removed.is_empty(),
         Verdict::Healthy | Verdict::Truncated => is(&["healthy"]),
         Verdict::Degraded => !is(&["healthy"]),

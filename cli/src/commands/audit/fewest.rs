@@ -25,7 +25,13 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
         print_group(out, audited, answered);
     }
     print_bounds(out, audited.args, &audited.answered);
-    suggest(out, &audited.answered, &audited.folder);
+    let file =
+        suggested(&audited.answered).and_then(|(at, question)| audited.answered[at].answer_to(question).1.as_ref());
+    if let Some(file) = file {
+        let file = quoted(file);
+        writeln!(out, "\n  see it      sim report {file}");
+        writeln!(out, "  its steps   sim replay {file} --diff");
+    }
 }
 
 /// Prints the faults that were tried, and those that were not.
@@ -55,21 +61,18 @@ fn print_bounds(out: &mut Output, args: &Audit, answered: &[GroupResult]) {
         .line("Hard: the machine forgets records, because it loses power or its disk. A power loss takes all unflushed records.");
 }
 
-/// Suggests a page for the first loss, or else for the first trace.
-fn suggest(out: &mut Output, answered: &[GroupResult], folder: &str) {
-    let of = |question| answered.iter().find_map(|one| one.answer_to(question).1.as_ref());
-    let files = [
+/// Returns the group and the question of the first loss, or else of the first trace.
+pub(super) fn suggested(answered: &[GroupResult]) -> Option<(usize, Question)> {
+    let questions = [
         Question::Loss,
         Question::Leader,
         Question::Writes,
         Question::LossDuringStops,
     ];
-    if let Some(file) = files.into_iter().find_map(of) {
-        let file = quoted(file);
-        writeln!(out, "\n  see it      sim report {file}");
-        writeln!(out, "  its steps   sim replay {file} --diff");
-        writeln!(out, "  all traces  {folder}");
-    }
+    questions.into_iter().find_map(|question| {
+        let has_trace = |one: &GroupResult| one.answer_to(question).0.trace().is_some();
+        Some((answered.iter().position(has_trace)?, question))
+    })
 }
 
 /// Prints the answers for the partitions in the same condition.

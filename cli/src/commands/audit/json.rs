@@ -12,10 +12,11 @@ const NAMES_MAX: usize = 3;
 
 /// # JSON: sim.audit/1
 ///
-/// The answer of `sim audit`.
+/// The answer of `sim audit`. Its `answer` is `safe`, `LOST`, `OUTAGE`, `NOT SAFE` or `INCONCLUSIVE`.
 ///
 /// - `preset`, `has_elr`: The release, and whether it has eligible leader replicas.
 /// - `summary`, `assumed`, `warnings`: The sentences of the text.
+/// - `trace`: The path of the run with the first loss of the verdict, or null.
 /// - `tables`: What each failure does to a set of partitions, the weakest first.
 /// - `helps`: The `flags` of each change that mends the weakest row, with its `prices`.
 /// - `bugs`, `races`: The bugs of the release that lose a record with up to two faults, and those that may do so in a narrow race.
@@ -62,11 +63,12 @@ pub(super) fn json(audited: &AuditReport<'_>) -> Value {
         "preset": audited.layout.cluster.base.preset,
         "has_elr": audited.release.has_elr,
 
-        "tables": each(&audited.survival.tables, table),
+        "tables": each(&audited.survival.tables, |one| table(audited, one)),
         "helps": each(&audited.survival.advice, |advice| json!({"flags": advice.flags, "prices": advice.prices})),
         "bugs": each(&audited.survival.bugs, |bug| json!(bug.cause.name())),
         "races": audited.survival.races,
         "reassignment": audited.reassignment.as_ref().map(reassignment),
+        "trace": audited.trace,
         "assumed": super::print::assumptions(audited),
         "summary": audited.summary(),
         "single_failures": failures,
@@ -151,7 +153,7 @@ fn all<'a>(answers: impl Iterator<Item = (&'a Answer, Option<&'a str>)>) -> Valu
 /// - `lost_by`, `cause`: The mildest of `stop`, `kill`, `power` and `wipe` that loses a record, and the setting or the bug to blame, or null.
 /// - `only_there`, `unavailable`: Whether only the failed brokers have some records, and whether there is no leader meanwhile.
 /// - `partitions`: Those with this worst effect. It is empty if all have it.
-fn table(table: &Table) -> Value {
+fn table(audited: &AuditReport<'_>, table: &Table) -> Value {
     let row = |row: &Row| {
         let parts = |writes| match writes {
             Writes::GoOn => ("go-on", None),
@@ -164,7 +166,7 @@ fn table(table: &Table) -> Value {
             "writes": writes,
             "wait_s": wait,
             "wait_after_crash_s": parts(row.effect.writes_after_crash).1,
-            "records": row.effect.fate(row.failure, &table.condition),
+            "records": table.fate(&audited.layout.cluster, &audited.survival.bugs, row.failure, &row.effect),
             "lost_by": records.lost_by.map(|kind| kind.name()),
             "cause": row.effect.cause().map(|cause| cause.to_string()),
             "only_there": records.are_only_there,

@@ -1,6 +1,8 @@
 //! Reads the cluster that `sim audit` judges.
 
+use models::rules::ControlPlane;
 use sim_advisor::audit::{Implied, OversizedScenario, Voters, implied, large};
+use sim_advisor::import::DescribedFeatures;
 use sim_advisor::survival::{Cluster, take_mixed_voters};
 use sim_cluster::view::{Seen, View, dialect};
 use sim_formats::build::names;
@@ -10,6 +12,7 @@ use sim_formats::scenario::schema::{Client, Scenario, Topic};
 use sim_formats::workload::{ACKS, KEYS, REPLICATION};
 use sim_text::input::diagnostic::{Kind, Severity};
 use sim_tools::coverage::{Owner, is_listed};
+use sim_tools::tools::Dialect;
 use sim_tools::tools::pasted::PastedTopic;
 use sim_tools::tools::view::{MIN_INSYNC_REPLICAS, TopicView};
 
@@ -147,7 +150,13 @@ fn given(call: &mut Call<'_>, evidence: &mut ClusterEvidence, args: &Audit) -> R
         Some((_, Some(File::Containers))) => of_containers(call, args),
         Some((text, Some(File::Table) | None)) => {
             let read = pasted::topics(given, text)?;
-            of_table(args, shell::for_table(call, given, text)?, read.topics)
+            // `--voters` names controllers, unless the table shows that the cluster has ZooKeeper.
+            let has_controllers = !args.voters.is_empty() && read.dialect != Some(Dialect::Zk3_9);
+            let plane = (has_controllers || args.features.is_some()).then_some(ControlPlane::Kraft);
+            let mut layout = of_table(args, shell::for_table(call, given, text, plane)?, read.topics)?;
+            let has_features = args.features.is_some() || DescribedFeatures::is_in(text);
+            layout.is_release_guessed = call.settings.preset().is_none() && !has_features;
+            Ok(layout)
         }
         Some((_, Some(other))) => {
             Err(other.refusal(given, Kind::Layout, "a table, a scenario or a file of containers"))
@@ -217,6 +226,7 @@ fn of_topics(args: &Audit, base: Scenario, topics: Vec<TopicView>) -> Result<Lay
             is_scenario: false,
         },
         is_pasted: false,
+        is_release_guessed: false,
         is_reassigned: false,
         implied: Implied::default(),
         unread: Vec::new(),

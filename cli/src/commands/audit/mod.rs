@@ -5,12 +5,11 @@ mod json;
 mod layout;
 mod print;
 mod results;
+mod verdict;
 
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{Exit, Verdict};
 use serde_json::Value;
-use sim_advisor::audit::{
-    Answer, Change, Condition, Effects, Group, Question, Release, answers, single_failures, warnings,
-};
+use sim_advisor::audit::{Change, Condition, Effects, Group, Question, Release, answers, single_failures, warnings};
 use sim_advisor::survival::{Cluster, Reassignment, Survival};
 use sim_text::input::diagnostic::Kind;
 use sim_tools::command::tools::values::Plan;
@@ -22,7 +21,7 @@ use crate::evidence::ClusterEvidence;
 use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::process::jobs::in_parallel;
-use crate::process::output::Output;
+use crate::process::output::{Format, Output};
 use crate::report::Report;
 use crate::{input, traces};
 use results::{AuditReport, ChangeResult, GroupResult, Layout};
@@ -54,16 +53,9 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     let release = Release::of(&cluster.base)?;
     let survival = Survival::of(cluster)?;
     let answered = answer_questions(call, args, &layout, cluster.groups(), single.brokers.len())?;
-    let is_partial =
-        !sim_advisor::rules::untried_mechanisms(&cluster.base, &cluster.topics).is_empty() || layout.is_in_doubt;
-    let trace = match &reassignment {
-        Some(reassignment) => reassignment.trace(),
-        None => survival.trace(),
-    };
-    let trace = trace.and_then(|(name, trace)| traces::keep(call, &trace, &name));
-    let audited = AuditReport {
+    let mut audited = AuditReport {
+        doubt: evidence.doubt(),
         args,
-        folder: call.settings.out().to_owned(),
         release_flag: call
             .settings
             .named_preset()
@@ -72,14 +64,21 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
         warnings: warnings(&cluster.topics, None),
         survival,
         reassignment,
-        trace,
+        trace: None,
         layout,
         release,
         single,
         answered,
     };
-    let ending = SearchEnd::complete_if(!audited.single.names.is_empty() && !is_partial);
-    let exit = SearchGoal::NoFinding.exit(ending, interrupt::is_requested());
+    // The text of an overruled audit is that of the autopsy, which names no trace.
+    if evidence.autopsy.as_ref().and_then(autopsy::Answer::obstacle).is_none() {
+        save_traces(call, &mut audited);
+    }
+    let exit = if interrupt::is_requested() {
+        Exit::Interrupted
+    } else {
+        audited.exit()
+    };
     evidence.advise(call, &audited, exit, autopsy::Answer::obstacle)
 }
 
@@ -114,7 +113,7 @@ fn reassignment(call: &mut Call<'_>, cluster: &Cluster, file: &str) -> Result<Re
 
 /// Answers all questions about each group, and about each change of it. Several threads take the next condition each.
 fn answer_questions(
-    call: &mut Call<'_>,
+    call: &Call<'_>,
     args: &Audit,
     layout: &Layout,
     groups: Vec<Group>,
@@ -160,7 +159,7 @@ fn answer_questions(
         let mut changes: Vec<ChangeResult> = changes.collect();
         changes.sort_by(|one, other| one.effects.compare(&other.effects));
         answered.push(GroupResult {
-            answers: save_traces(call, group, as_it_is),
+            answers: as_it_is.into_iter().map(|answer| (answer, None)).collect(),
             group: group.clone(),
             changes,
         });
@@ -168,20 +167,30 @@ fn answer_questions(
     Ok(answered)
 }
 
-/// Saves the traces of the answers.
-fn save_traces(call: &mut Call<'_>, group: &Group, answers: Vec<Answer>) -> Vec<(Answer, Option<String>)> {
-    let mut saved = Vec::new();
-    for (question, answer) in Question::WITH_STOPS.into_iter().zip(answers) {
-        let trace = answer.weakness().and_then(|weakness| weakness.trace.as_ref());
-        let name = format!("{}-{}", group.partitions[0], question.name());
-        let file = trace.and_then(|trace| traces::keep(call, trace, &name));
-        saved.push((answer, file));
+/// Saves the traces that the answer names. The JSON names one for each question, and the second table of the text only one.
+fn save_traces(call: &mut Call<'_>, audited: &mut AuditReport<'_>) {
+    let of_move = audited.reassignment.as_ref().and_then(Reassignment::trace);
+    let first = of_move.or_else(|| audited.survival.trace());
+    audited.trace = first.and_then(|(name, trace)| traces::keep(call, &trace, &name));
+
+    let suggested = fewest::suggested(&audited.answered).filter(|_| audited.has_second_table(call.out));
+    for (at, answered) in audited.answered.iter_mut().enumerate() {
+        for (question, (answer, file)) in Question::WITH_STOPS.into_iter().zip(&mut answered.answers) {
+            let is_named = call.out.format != Format::Human || suggested == Some((at, question));
+            if is_named && let Some(trace) = answer.trace() {
+                let name = format!("{}-{}", answered.group.partitions[0], question.name());
+                *file = traces::keep(call, trace, &name);
+            }
+        }
     }
-    saved
 }
 
 impl Report for AuditReport<'_> {
     const SCHEMA: &'static str = "sim.audit/1";
+
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.judge())
+    }
 
     fn text(&self, out: &mut Output) {
         print::print(out, self);

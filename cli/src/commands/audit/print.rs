@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use scenarios::diagnosis::answer::text::{Line, under};
 use scenarios::diagnosis::answer::{Outcome, phrases};
 use scenarios::diagnosis::known::bug_name;
-use sim_advisor::audit::{Answer, FaultKind, Impact, Limits, Question, Weakness};
+use sim_advisor::audit::{Answer, FaultKind, Impact, Question, Weakness};
 use sim_advisor::survival::{Advice, Table};
 use sim_core::words::{counted, joined, labelled_list, prose_list, truncated_list};
 use sim_formats::scenario::schema::{Acks, Control, Faults};
@@ -67,9 +67,7 @@ pub(super) fn print(out: &mut Output, audited: &AuditReport<'_>) {
         ));
     }
     lines.iter().for_each(|line| out.line(line));
-    // A partition without a leader has only the second table.
-    if is_verbose || args.fixes || args.limits() != Limits::default() || survival.tables.len() < audited.answered.len()
-    {
+    if audited.has_second_table(out) {
         fewest::print(out, audited);
     }
 }
@@ -88,7 +86,7 @@ fn failures(audited: &AuditReport<'_>, tables_max: usize) -> Vec<Line> {
                 table.settings()
             )));
         }
-        lines.extend(table.lines(cluster, survival.bug_of_one_broker().is_some()));
+        lines.extend(table.lines(cluster, &survival.bugs));
         lines.extend(in_a_row(audited, table));
     }
     lines.push(Line::Bare(String::new()));
@@ -213,7 +211,12 @@ pub(super) fn assumptions(audited: &AuditReport<'_>) -> Vec<String> {
         || audited.args.live.bootstrap_server.is_some()
         || cluster.base.switches.contains_key("elr")
         || cluster.base.has_own_levels();
-    if (*is_pasted || audited.layout.is_of_containers) && audited.release.has_elr && !knows_elr {
+    if audited.layout.is_release_guessed {
+        all.push(format!(
+            "release {}, by the columns of the table; `--release` names yours",
+            cluster.base.preset
+        ));
+    } else if (*is_pasted || audited.layout.is_of_containers) && audited.release.has_elr && !knows_elr {
         all.push("eligible leader replicas (ELR) are on, as in a new cluster; `--release` names an older one, and `--features` takes `kafka-features describe`".to_owned());
     }
     if *is_pasted
@@ -277,11 +280,21 @@ fn races(audited: &AuditReport<'_>) -> Vec<Line> {
             format!("unclean.leader.election.enable={}", condition.is_unclean),
         ),
         (condition.is_flushed, "flush.messages=1".to_owned()),
+        (
+            cluster.base.has_own_levels() && !audited.release.has_elr,
+            "elr=off".to_owned(),
+        ),
     ];
     let settings = settings
         .into_iter()
         .filter(|(differs, _)| *differs)
-        .map(|(_, setting)| format!(" --set {setting}"));
+        .map(|(_, setting)| setting);
+    let switches = cluster
+        .base
+        .switches
+        .iter()
+        .map(|(name, value)| format!("{name}={value}"));
+    let settings = settings.chain(switches).map(|setting| format!(" --set {setting}"));
     let faults = match placement(audited, table) {
         None => "--faults cut=1,crash=1".to_owned(),
         Some(racks) => format!("--racks {racks} --faults rack-cut=1,rack-power=1"),

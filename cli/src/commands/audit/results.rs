@@ -1,11 +1,15 @@
 //! The results of `sim audit`.
 
-use sim_advisor::audit::{Answer, Change, Effects, Group, Implied, NEW_TOPIC, Question, Release, SingleFailures};
+use scenarios::diagnosis::answer::Verdict;
+use sim_advisor::audit::{
+    Answer, Change, Effects, Group, Implied, Limits, NEW_TOPIC, Question, Release, SingleFailures,
+};
 use sim_advisor::rules;
-use sim_advisor::survival::{Cluster, Reassignment, Survival};
+use sim_advisor::survival::{Cluster, Reassignment, Survival, WHILE_IN_SYNC};
 use sim_core::words::prose_list;
 
 use crate::args::Audit;
+use crate::process::output::{Output, Verbosity};
 use crate::racks;
 
 /// A cluster to audit.
@@ -26,6 +30,8 @@ pub(super) struct Layout {
     pub(super) is_of_containers: bool,
     /// True for a table, which may not show all settings.
     pub(super) is_pasted: bool,
+    /// Whether only the columns of that table hint at the release.
+    pub(super) is_release_guessed: bool,
     /// Whether `--set replication.factor` has placed the replicas of a table by their racks.
     pub(super) is_reassigned: bool,
 }
@@ -55,8 +61,8 @@ pub(super) struct ChangeResult {
 
 pub(super) struct AuditReport<'a> {
     pub(super) args: &'a Audit,
-    /// The folder of the traces.
-    pub(super) folder: String,
+    /// Why the files of the cluster, or the running cluster, allow no all-clear.
+    pub(super) doubt: Option<&'static str>,
     /// ` --release NAME` if the user has named one.
     pub(super) release_flag: String,
     pub(super) layout: Layout,
@@ -114,26 +120,85 @@ impl AuditReport<'_> {
             && !self.layout.cluster.has_combined_nodes()
     }
 
-    /// Returns the first sentences of the answer.
+    /// Whether the text has the fewest faults in a row. A partition without a leader has only that table.
+    pub(super) fn has_second_table(&self, out: &Output) -> bool {
+        out.verbosity >= Verbosity::Verbose
+            || self.args.fixes
+            || self.args.limits() != Limits::default()
+            || self.survival.tables.len() < self.answered.len()
+    }
+
+    /// Returns the sentences of the verdict. The first one begins with its word, and gives the reason for it.
     pub(super) fn summary(&self) -> Vec<String> {
-        let single = &self.single;
-        let has_majority = single.control.voters.as_ref().is_none_or(|voters| voters.survives(0));
-        let mut sentences = match &self.reassignment {
-            Some(reassignment) => reassignment.verdict(),
-            None if single.already.is_empty() && has_majority && !single.names.is_empty() => {
-                let mut conditions = self.survival.tables.iter().map(|table| &table.condition);
-                let is_degraded = conditions.any(|condition| condition.in_sync < condition.replicas.len());
-                let now = is_degraded.then(|| "Writes work now, but replicas are out of sync.".to_owned());
-                now.into_iter().chain(self.survival.verdict()).collect()
-            }
-            None => single
-                .sentences()
-                .into_iter()
-                .take(1)
-                .chain(self.awaited_brokers())
-                .chain(self.impossible_minimum())
-                .collect(),
+        let verdict = self.judge();
+        let is_conditional = verdict == Verdict::Safe && self.survival.depends_on_followers();
+        let (word, of_failures) = if is_conditional {
+            (
+                format!("{verdict} {WHILE_IN_SYNC}"),
+                self.survival.verdict_without_condition(),
+            )
+        } else {
+            (verdict.to_string(), self.survival.verdict())
         };
+
+        let (findings, problems) = (self.findings(verdict, of_failures), self.problems_of_input());
+        let mut sentences = if verdict == Verdict::Inconclusive {
+            let reason = self.reason_for_doubt().filter(|_| problems.is_empty());
+            [
+                Vec::from_iter(reason.map(|reason| format!("{reason}."))),
+                problems,
+                findings,
+            ]
+            .concat()
+        } else {
+            [findings, problems].concat()
+        };
+        sentences.extend(self.remarks());
+        if let Some(first) = sentences.first_mut() {
+            *first = format!("{word}: {}", in_lower_case(first));
+        }
+        sentences
+    }
+
+    /// Says what the trials have shown. `of_failures` has the sentences about the rows of the tables.
+    fn findings(&self, verdict: Verdict, of_failures: Vec<String>) -> Vec<String> {
+        let of_present = self.single.sentences().into_iter().take(1);
+        let of_present = of_present
+            .chain(self.awaited_brokers())
+            .chain(self.impossible_minimum());
+        let Some(reassignment) = &self.reassignment else {
+            if self.has_outage() || self.single.names.is_empty() {
+                return of_present.collect();
+            }
+            let mut conditions = self.survival.tables.iter().map(|table| &table.condition);
+            let is_degraded = conditions.any(|condition| condition.in_sync < condition.replicas.len());
+            let now = is_degraded.then(|| "Writes work now, but replicas are out of sync.".to_owned());
+            return of_failures.into_iter().chain(now).collect();
+        };
+
+        // The verdict is also about the weaknesses that the reassignment does not change.
+        let lasting = match verdict {
+            Verdict::Outage => of_present.collect(),
+            Verdict::Safe | Verdict::Harm(_) if !reassignment.names_loss() => of_failures,
+            _ => Vec::new(),
+        };
+        lasting.into_iter().take(1).chain(reassignment.verdict()).collect()
+    }
+
+    fn problems_of_input(&self) -> Vec<String> {
+        let unread = self.layout.unread.iter();
+        let unmounted = rules::unmounted_log_dirs(&self.layout.cluster.base);
+        unread
+            .map(|text| format!("Incomplete input: {text}."))
+            .chain(self.ephemeral_disks())
+            .chain(unmounted.map(|folders| format!("No volume holds log.dirs={folders}.")))
+            .collect()
+    }
+
+    /// Returns the sentences about the topics that cannot be created, and about the assumptions on which the verdict rests.
+    fn remarks(&self) -> Vec<String> {
+        let single = &self.single;
+        let mut sentences = self.layout.implied.problems.clone();
         if self.reassignment.is_none()
             && !self.layout.cluster.racks.is_empty()
             && racks::count(&self.args.racks).is_none()
@@ -148,8 +213,7 @@ impl AuditReport<'_> {
         // A release from 2.8 to 3.2 selects ZooKeeper, although it also has KRaft.
         let has_both = ["zk-2.8", "zk-3.9"].contains(&self.layout.cluster.base.preset.as_str());
         if has_both && !self.args.voters.is_empty() && !self.release_flag.contains("zk-") {
-            sentences.insert(
-                0,
+            sentences.push(
                 "The voters count as separate ZooKeeper servers; for KRaft, ask with `--release kraft-3.3`.".to_owned(),
             );
         }
@@ -157,21 +221,22 @@ impl AuditReport<'_> {
         let has_no_topic = implied.topics.iter().any(|topic| topic.name == NEW_TOPIC);
         let defaults =
             format!("The input has no topic, so {NEW_TOPIC} stands for a topic with the defaults of the cluster.");
-        let unread = self
-            .layout
-            .unread
-            .iter()
-            .map(|text| format!("Incomplete input: {text}."));
         let moved = "This holds after a reassignment that spreads the replicas over the racks.".to_owned();
-        let unmounted = rules::unmounted_log_dirs(&self.layout.cluster.base);
-        let problems = unread
-            .chain(self.ephemeral_disks())
-            .chain(unmounted.map(|folders| format!("No volume holds log.dirs={folders}.")))
-            .chain(implied.problems.iter().cloned());
-        let sentences = problems
-            .chain(sentences)
+        let sentences = sentences
+            .into_iter()
             .chain(self.layout.ignored_unclean.clone())
             .chain(self.layout.is_reassigned.then_some(moved));
         sentences.chain(has_no_topic.then_some(defaults)).collect()
+    }
+}
+
+/// Returns a sentence as it stands after a colon. A first word with several capitals, such as `ALL`, keeps them.
+fn in_lower_case(sentence: &str) -> String {
+    let mut letters = sentence.chars();
+    match letters.next() {
+        Some(first) if !letters.as_str().starts_with(char::is_uppercase) => {
+            first.to_lowercase().chain(letters).collect()
+        }
+        Some(_) | None => sentence.to_owned(),
     }
 }

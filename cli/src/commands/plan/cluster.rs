@@ -1,5 +1,6 @@
 //! Reads the cluster of a plan from a table or a scenario.
 
+use models::rules::ControlPlane;
 use sim_cluster::view::{Seen, View, dialect, quorum};
 use sim_formats::scenario::schema::Scenario;
 use sim_live::Snapshot;
@@ -26,8 +27,8 @@ pub(super) struct PlanInput {
     pub(super) without_min_isr: Vec<String>,
 }
 
-/// Reads a table, or builds the topics of a scenario.
-pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<PlanInput, CallError> {
+/// Reads a table, or builds the topics of a scenario. `plane` is the control plane, if a flag implies it.
+pub(super) fn read(call: &mut Call<'_>, given: &str, plane: Option<ControlPlane>) -> Result<PlanInput, CallError> {
     let text = input::tables(given)?;
     match text.as_deref().map(|text| (text, File::of(text))) {
         None | Some((_, Some(File::Scenario))) => {
@@ -54,7 +55,7 @@ pub(super) fn read(call: &mut Call<'_>, given: &str) -> Result<PlanInput, CallEr
             Ok(PlanInput {
                 without_min_isr: without_settings.map(|topic| topic.view.name.clone()).collect(),
                 topics: read.topics.into_iter().map(cautious).collect(),
-                base: shell::for_table(call, given, text)?,
+                base: shell::for_table(call, given, text, plane)?,
                 is_table: true,
                 controller: None,
             })

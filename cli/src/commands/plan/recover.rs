@@ -4,9 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use autopsy::world::{Moment, table};
-use autopsy::{Answer, History, Options, Verdict};
+use autopsy::{Answer, History, Options};
 use models::terms::Choice;
 use models::terms::ids::BrokerId;
+use scenarios::diagnosis::answer::Verdict;
+use scenarios::diagnosis::answer::text::Line;
 use serde_json::{Value, json};
 use sim_advisor::import::{Files, ImportResult};
 use sim_advisor::plan::recover::{Case, Recovery, recover, recover_by};
@@ -20,11 +22,11 @@ use super::cluster::read;
 use crate::args::Recover;
 use crate::commands::Call;
 use crate::evidence::ClusterEvidence;
-use crate::exit::{CallError, CommandResult, expected_if};
+use crate::exit::{CallError, CommandResult};
 use crate::file_kind::File;
 use crate::process::output::Output;
 use crate::report::{Report, each};
-use crate::{input, live, pasted};
+use crate::{evidence, input, live, pasted};
 
 /// Number of partitions that a line lists.
 const NAMES_MAX: usize = 3;
@@ -53,8 +55,11 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
     plan.order
         .retain(|(id, _)| !answer.keep_stopped.contains(&BrokerId(*id)));
     let has_leaders = plan.cases.is_empty();
-    let exit = expected_if(has_leaders);
+    let (verdict, summary) = judge(&plan, answer, evidence.doubt());
+    let exit = verdict.exit();
     let report = RecoveryPlan {
+        verdict,
+        summary,
         plan,
         imported,
         warnings,
@@ -69,8 +74,32 @@ pub fn run(call: &mut Call<'_>, args: &Recover) -> CommandResult {
     evidence.advise(call, &report, exit, Answer::obstacle_to_starts)
 }
 
+/// Returns the verdict, and the sentence that follows its word.
+fn judge(plan: &Recovery, answer: &Answer, doubt: Option<&str>) -> (Verdict, String) {
+    let leaderless: usize = plan.cases.iter().map(|case| case.partitions.len()).sum();
+    if leaderless > 0 {
+        let all = counted(plan.partitions, "partition");
+        return (
+            Verdict::Outage,
+            format!("{} of {all} without a leader", grouped(leaderless)),
+        );
+    }
+
+    let (verdict, rest) = match doubt {
+        _ if !plan.below_min_isr.is_empty() => (Verdict::Outage, "but not all accept writes".to_owned()),
+        _ if answer.verdict > autopsy::Verdict::Degraded => {
+            (evidence::verdict(answer), "but trouble remains".to_owned())
+        }
+        Some(doubt) => (Verdict::Inconclusive, format!("but {doubt}")),
+        None => (Verdict::Available, "and accept writes".to_owned()),
+    };
+    (verdict, format!("all partitions have a leader, {rest}"))
+}
+
 /// A plan with its assumptions and warnings.
 struct RecoveryPlan<'a> {
+    verdict: Verdict,
+    summary: String,
     plan: Recovery,
     imported: ImportResult,
     warnings: Vec<String>,
@@ -80,19 +109,22 @@ struct RecoveryPlan<'a> {
 impl Report for RecoveryPlan<'_> {
     const SCHEMA: &'static str = "sim.plan.recover/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.verdict)
+    }
+
     fn text(&self, out: &mut Output) {
+        out.line(Line::Prose("verdict", format!("{}: {}", self.verdict, self.summary)));
         let has_outage = !self.plan.cases.is_empty();
         if has_outage {
             print_cases(out, &self.plan);
-        } else {
-            out.line("all partitions have a leader");
         }
         print_refusing(out, &self.plan);
         let grave = self
             .answer
             .partitions
             .iter()
-            .filter(|trouble| trouble.verdict >= Verdict::AtRisk);
+            .filter(|trouble| trouble.verdict >= autopsy::Verdict::AtRisk);
         grave.take(ROWS_MAX).for_each(|trouble| out.line(&trouble.sentence));
         if !self.answer.advice.is_empty() {
             out.line("\nWhat to do now");
@@ -157,7 +189,7 @@ fn outage(
         text => text?,
     };
     let Some(text) = text.filter(|text| File::of(text) != Some(File::Scenario)) else {
-        let given = read(call, given)?;
+        let given = read(call, given, None)?;
         let mut files = Files::default();
         files.set_preset(&given.base.preset);
         for (switch, value) in &given.base.switches {
@@ -235,13 +267,6 @@ fn print_refusing(out: &mut Output, plan: &Recovery) {
 }
 
 fn print_cases(out: &mut Output, plan: &Recovery) {
-    let without: usize = plan.cases.iter().map(|case| case.partitions.len()).sum();
-    writeln!(
-        out,
-        "{} of {} without a leader\n",
-        grouped(without),
-        counted(plan.partitions, "partition")
-    );
     let mut rows = vec![vec!["  partitions".to_owned(), "no leader, because".to_owned()]];
     let mut groups: BTreeMap<String, Vec<&String>> = BTreeMap::new();
     for case in &plan.cases {

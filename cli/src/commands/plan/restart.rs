@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use models::rules::release_named;
+use models::rules::{ControlPlane, release_named};
+use scenarios::diagnosis::answer::Verdict;
+use scenarios::diagnosis::answer::text::Line;
 use serde_json::{Value, json};
 use sim_advisor::plan::Layout;
 use sim_advisor::plan::restart::{
@@ -14,7 +16,7 @@ use super::cluster::{PlanInput, of_snapshot, read};
 use crate::args::Restart;
 use crate::commands::Call;
 use crate::evidence::ClusterEvidence;
-use crate::exit::{CallError, CommandResult, expected_if};
+use crate::exit::{CallError, CommandResult};
 use crate::live;
 use crate::process::output::Output;
 use crate::report::{Report, each};
@@ -24,21 +26,26 @@ const NAMES_MAX: usize = 3;
 
 /// A plan with everything that is said about it.
 struct RestartReport {
+    verdict: Verdict,
+    /// The sentence that follows the word of the verdict.
+    summary: String,
     layout: Layout,
     plan: Plan,
     proof: Proof,
     preset: String,
     assumed: Vec<String>,
     warnings: Vec<String>,
-    /// Sentences about rounds that leave little in reserve.
-    risks: Vec<String>,
 }
 
 pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     let mut evidence = ClusterEvidence::of(&args.layout);
     let given = match live::read(&mut evidence, &args.live)? {
         Some(snapshot) => of_snapshot(call, &mut evidence, &snapshot)?,
-        None => read(call, &args.layout)?,
+        None => read(
+            call,
+            &args.layout,
+            (!args.controllers.is_empty()).then_some(ControlPlane::Kraft),
+        )?,
     };
     call.out
         .gaps
@@ -66,17 +73,51 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     };
     let plan = plan(&layout, &request);
     let proof = prove(&given.base, &layout, &plan)?;
-    let exit = expected_if(plan.is_possible() && proof.holds());
+    let is_partial = !sim_advisor::rules::untried_mechanisms(&given.base, &given.topics).is_empty();
+    let doubt = is_partial.then_some("the plan was not tested with the parts that are not modelled");
+    let (verdict, summary) = judge(&layout, &plan, &proof, doubt.or(evidence.doubt()));
     let planned = RestartReport {
+        verdict,
+        summary,
         preset: given.base.preset.clone(),
         assumed: assumptions(args, &given, &layout),
         warnings: warnings(&given, &layout, &plan)?,
-        risks: risks(&layout, &plan),
         layout,
         plan,
         proof,
     };
-    evidence.advise(call, &planned, exit, autopsy::Answer::obstacle)
+    evidence.advise(call, &planned, verdict.exit(), autopsy::Answer::obstacle)
+}
+
+/// Returns the verdict, and the sentence that follows its word.
+fn judge(layout: &Layout, plan: &Plan, proof: &Proof, doubt: Option<&str>) -> (Verdict, String) {
+    if !plan.missing_voters.is_empty() {
+        let missing = truncated_list(&plan.missing_voters, usize::MAX);
+        let summary = format!("no order keeps a majority of the controllers. First start {missing}");
+        return (Verdict::NotSafe, summary);
+    }
+    if !plan.is_possible() {
+        let (blocked, all) = (
+            grouped(plan.blocked.len()),
+            counted(layout.partitions.len(), "partition"),
+        );
+        let summary =
+            format!("in every order, {blocked} of {all} would refuse writes or keep too few replicas in sync");
+        return (Verdict::NotSafe, summary);
+    }
+    if !proof.holds() {
+        let summary = "in the simulation, writes were refused or replicas did not return to the ISR";
+        return (Verdict::NotSafe, summary.to_owned());
+    }
+    if let Some(doubt) = doubt {
+        return (Verdict::Inconclusive, doubt.to_owned());
+    }
+
+    let summary = match fewest_in_sync(layout, plan).into_iter().flatten().min() {
+        Some(fewest) => format!("each partition keeps at least {} in sync", counted(fewest, "replica")),
+        None => "no replica in sync has to stop".to_owned(),
+    };
+    (Verdict::Safe, summary)
 }
 
 /// Refuses the id of a broker that the cluster does not have.
@@ -117,33 +158,15 @@ fn assumptions(args: &Restart, given: &PlanInput, layout: &Layout) -> Vec<String
     assumed
 }
 
-/// Returns sentences about rounds that leave little in reserve.
-fn risks(layout: &Layout, plan: &Plan) -> Vec<String> {
-    let mut risks = Vec::new();
-    let fewest = fewest_in_sync(layout, plan);
-    let alone = layout.partitions.iter().zip(&fewest);
-    let alone = alone.filter(|(one, fewest)| one.replicas.len() > 2 && **fewest == Some(1));
-    let alone = alone.count() as u64;
-    if alone > 0 {
-        let partitions = counted(alone, "partition");
-        risks.push(format!(
-            "Careful: during a round, {partitions} with a single in-sync replica. If it fails then, acknowledged records \
-             can be lost. `--keep 2` keeps two."
-        ));
-    }
+fn warnings(given: &PlanInput, layout: &Layout, plan: &Plan) -> Result<Vec<String>, CallError> {
+    let mut warnings = Vec::new();
     let largest = plan.rounds.iter().map(|round| round.restart.len()).max();
     let all = layout.brokers.len();
     if let Some(largest) = largest.filter(|largest| *largest > all.div_ceil(3)) {
-        risks.push(format!(
-            "Careful: {largest} of {all} brokers stop together, and the others take over their load. `--together N` limits \
-             a round."
+        warnings.push(format!(
+            "{largest} of {all} brokers stop together, and the others take over their load. `--together N` limits a round"
         ));
     }
-    risks
-}
-
-fn warnings(given: &PlanInput, layout: &Layout, plan: &Plan) -> Result<Vec<String>, CallError> {
-    let mut warnings = Vec::new();
     if plan.is_quorum_too_small {
         warnings.push(
             "the metadata quorum has no majority while one of its voters restarts: no other broker may fail then"
@@ -161,7 +184,9 @@ fn warnings(given: &PlanInput, layout: &Layout, plan: &Plan) -> Result<Vec<Strin
     Ok(warnings)
 }
 
-/// Prints the commands between two rounds: one shows whether all replicas are in sync, and one returns the leaders.
+/// Prints the command that shows whether all replicas are in sync, and the one that returns the leaders.
+///
+/// The election comes once, at the end, because a stop right after it can lose a record (`docs/findings/missed-deposition.md`).
 /// Kafka 2.2 replaced `--zookeeper`, and 2.4 the tool for elections.
 fn print_commands(out: &mut Output, preset: &str) {
     let is_before = |release| release_named(preset).is_some_and(|(_, version)| version < release);
@@ -179,7 +204,7 @@ fn print_commands(out: &mut Output, preset: &str) {
         out,
         "  kafka-topics.sh {server} --describe --under-replicated-partitions"
     );
-    out.line("Then move the leaders back to the preferred replicas:");
+    out.line("Only after the last round, move the leaders back to the preferred replicas:");
     writeln!(out, "  {elect}");
 }
 
@@ -259,14 +284,6 @@ fn proof(proof: &Proof, partitions: usize) -> String {
 /// Prints the partitions that allow no order, with the changes to make first.
 fn print_obstacles(out: &mut Output, planned: &RestartReport) {
     let RestartReport { layout, plan, .. } = planned;
-    if !plan.missing_voters.is_empty() {
-        writeln!(
-            out,
-            "No order keeps a majority of the controllers. First start {}.",
-            truncated_list(&plan.missing_voters, usize::MAX)
-        );
-        out.line("");
-    }
     if plan.blocked.is_empty() {
         return;
     }
@@ -284,13 +301,6 @@ fn print_obstacles(out: &mut Output, planned: &RestartReport) {
             .or_default()
             .push(&partition.name);
     }
-    writeln!(
-        out,
-        "No order keeps all partitions writable: {} of {} would refuse writes.",
-        grouped(plan.blocked.len()),
-        grouped(layout.partitions.len())
-    );
-    out.line("");
     let mut rows = vec![["  partitions", "because", "change first"].map(str::to_owned).to_vec()];
     for ((because, change), names) in groups {
         rows.push(vec![
@@ -300,7 +310,7 @@ fn print_obstacles(out: &mut Output, planned: &RestartReport) {
         ]);
     }
     out.list(&rows);
-    out.line("\nIn this order, only these partitions refuse writes, each while one of its replicas restarts:");
+    out.line("\nIn this order, only these partitions are affected, each while one of its replicas restarts:");
     out.line("");
 }
 
@@ -323,11 +333,15 @@ fn change(change: &Change) -> String {
 impl Report for RestartReport {
     const SCHEMA: &'static str = "sim.plan.restart/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.verdict)
+    }
+
     fn text(&self, out: &mut Output) {
         let RestartReport { layout, plan, .. } = self;
-        if !plan.is_possible() {
-            print_obstacles(out, self);
-        }
+        out.line(Line::Prose("verdict", format!("{}: {}", self.verdict, self.summary)));
+        out.line("");
+        print_obstacles(out, self);
         let brokers: usize = plan
             .rounds
             .iter()
@@ -344,9 +358,6 @@ impl Report for RestartReport {
             counted(brokers, "broker"),
             counted(plan.rounds.len(), "round")
         );
-        for risk in &self.risks {
-            out.line(risk);
-        }
         print_conditions(out, layout, plan);
         out.line("");
         let mut rows = vec![["  round", "brokers", "waits because"].map(str::to_owned).to_vec()];
@@ -387,7 +398,7 @@ impl Report for RestartReport {
     /// The answer of `sim plan restart`.
     ///
     /// - `preset`, `assumed`, `warnings`: The release, the assumptions and the warnings of the plan.
-    /// - `possible`: Whether a safe order exists.
+    /// - `possible`: False if `answer` is `NOT SAFE`.
     /// - `rounds`, `rounds_min`: The brokers to `start` and to `restart` in each round, with a `reason`. No order has fewer than
     ///   `rounds_min` rounds.
     /// - `lagging`, `left_out`: The brokers that must catch up first, and those out of sync that the plan does not restart.
@@ -415,7 +426,7 @@ impl Report for RestartReport {
         });
         json!({
             "preset": self.preset,
-            "possible": plan.is_possible(),
+            "possible": self.verdict != Verdict::NotSafe,
             "rounds": rounds,
             "rounds_min": plan.rounds_min,
             "lagging": plan.lagging,
@@ -432,7 +443,7 @@ impl Report for RestartReport {
                 "leaderless_us_max": proof.leaderless_max.as_us(),
             },
             "assumed": self.assumed,
-            "warnings": Vec::from_iter(self.risks.iter().chain(&self.warnings)),
+            "warnings": self.warnings,
         })
     }
 }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::answer::Verdict;
 use serde_json::Value;
 use sim_advisor::import::{Files, Form, beside_notes};
 use sim_advisor::plan::rollout::{self, Evidence, Procedure, parse_release};
@@ -20,20 +20,12 @@ use crate::{input, pasted};
 
 pub fn upgrade(call: &mut Call<'_>, args: &Upgrade) -> CommandResult {
     let plan = rollout::upgrade(&read(call, &args.cluster)?, args.to);
-    call.answer(&UpgradePlan(&plan), exit(&plan))
+    call.answer(&UpgradePlan(&plan), plan.verdict().exit())
 }
 
 pub fn migration(call: &mut Call<'_>, args: &ClusterFiles) -> CommandResult {
     let plan = rollout::migration(&read(call, args)?);
-    call.answer(&MigrationPlan(&plan), exit(&plan))
-}
-
-fn exit(plan: &Procedure) -> Exit {
-    match (plan.problems.is_empty(), plan.unknown.is_empty()) {
-        (false, _) => Exit::Unexpected,
-        (true, false) => Exit::Inconclusive,
-        (true, true) => Exit::Expected,
-    }
+    call.answer(&MigrationPlan(&plan), plan.verdict().exit())
 }
 
 fn read(call: &mut Call<'_>, args: &ClusterFiles) -> Result<Evidence, CallError> {
@@ -106,6 +98,10 @@ struct UpgradePlan<'p>(&'p Procedure);
 impl Report for UpgradePlan<'_> {
     const SCHEMA: &'static str = "sim.plan.upgrade/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.0.verdict())
+    }
+
     fn text(&self, out: &mut Output) {
         out.text(self.0);
     }
@@ -122,6 +118,10 @@ struct MigrationPlan<'p>(&'p Procedure);
 
 impl Report for MigrationPlan<'_> {
     const SCHEMA: &'static str = "sim.plan.migration/1";
+
+    fn verdict(&self) -> Option<Verdict> {
+        Some(self.0.verdict())
+    }
 
     fn text(&self, out: &mut Output) {
         out.text(self.0);

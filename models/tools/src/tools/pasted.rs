@@ -17,6 +17,7 @@ mod unread;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::rules::{ControlPlane, NEWEST, NEWEST_WITH_ZOOKEEPER};
 use models::terms::ids::BrokerId;
 use sim_text::encoding;
 
@@ -76,6 +77,21 @@ pub struct Coverage {
     pub elr: ElrColumns,
     /// The brokers that run according to the responding broker. Only `kcat -L` lists them.
     pub running: Option<BTreeSet<BrokerId>>,
+}
+
+/// Returns the preset for a cluster whose release only a table of this dialect hints at. `plane` is the control plane, if
+/// another input shows it.
+///
+/// A safeguard counts only if the table shows it, so that a wrong guess does not hide a loss. Empty columns for eligible leader
+/// replicas (ELR) do not show that ELR is on, and a table without these columns can be from a cluster with ZooKeeper.
+pub fn guess_release(dialect: Option<Dialect>, plane: Option<ControlPlane>) -> &'static str {
+    match (plane, dialect) {
+        (Some(ControlPlane::ZooKeeper) | None, Some(Dialect::Zk2_5)) => "zk-2.5",
+        (Some(ControlPlane::ZooKeeper), _) | (None, Some(Dialect::Zk3_9 | Dialect::Kraft3_7)) => NEWEST_WITH_ZOOKEEPER,
+        (_, Some(Dialect::Kraft4_3)) => NEWEST,
+        (_, Some(Dialect::Kraft3_7)) => "kraft-3.7",
+        (_, Some(Dialect::Zk2_5 | Dialect::Zk3_9 | Dialect::Kraft3_9) | None) => "kraft-3.9",
+    }
 }
 
 /// Parses a paste.

@@ -97,6 +97,11 @@ impl Answer {
         }
     }
 
+    /// Returns the run with the fewest faults, if there is one.
+    pub fn trace(&self) -> Option<&TraceFile> {
+        self.weakness()?.trace.as_ref()
+    }
+
     /// Returns the number of faults for a table.
     pub fn figure(&self) -> String {
         match self {

@@ -87,7 +87,7 @@ impl SingleFailures {
     /// Returns the sentences about an outage that has begun, about brokers, and about racks.
     pub(super) fn verdicts(&self) -> Vec<String> {
         if self.names.is_empty() {
-            return vec!["No verdict: the input has no partition on which to try a fault.".to_owned()];
+            return vec!["The input has no partition on which to try a fault.".to_owned()];
         }
         let outage = self.existing_problems();
         let classes = self.classes().into_iter().filter(|class| class.count > 0);

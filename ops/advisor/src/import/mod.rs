@@ -80,6 +80,8 @@ pub struct Files {
     /// Given by the user.
     switches: BTreeMap<String, ConfigValue>,
     topics: Vec<TopicView>,
+    /// Whether `topics` has rows of a pasted table.
+    has_table: bool,
     dialect: Option<Dialect>,
     moves: Vec<(TopicPartition, Vec<NodeId>)>,
     voters: BTreeSet<u32>,
@@ -139,6 +141,7 @@ impl Files {
     /// Adds the output of `kafka-topics --describe`. Returns the lines that are not part of it.
     pub fn add_topics(&mut self, text: &str) -> Vec<pasted::UnreadLine> {
         let read = pasted::parse(text);
+        self.has_table |= !read.topics.is_empty();
         self.dialect = self.dialect.or(read.dialect);
         self.topics.extend(read.topics.into_iter().map(|topic| topic.view));
         read.unread
@@ -338,7 +341,8 @@ impl Files {
         let is_zookeeper = match preset.and_then(plane) {
             _ if !self.found.zookeeper_files.is_empty() => true,
             Some(plane) => plane == "zk",
-            None => matches!(self.dialect, Some(Dialect::Zk2_5 | Dialect::Zk3_9)),
+            None if self.features.is_some() || !self.voters.is_empty() => false,
+            None => plane(pasted::guess_release(self.dialect, None)) == Some("zk"),
         };
         if is_zookeeper && nodes.is_empty() {
             assumed.push("3 ZooKeeper servers".to_owned());
@@ -425,13 +429,10 @@ impl Files {
             scenario.preset = features.release.preset();
             return Some(format!("Kafka {}, from its features", features.release));
         }
-        let preset = match (plane, self.dialect) {
-            (ControlPlane::ZooKeeper, Some(Dialect::Zk2_5)) => "zk-2.5",
-            (ControlPlane::ZooKeeper, _) => "zk-3.9",
-            (ControlPlane::Kraft, Some(Dialect::Kraft3_7)) => "kraft-3.7",
-            (ControlPlane::Kraft, Some(Dialect::Kraft3_9)) => "kraft-3.9",
-            (ControlPlane::Kraft, _) if self.images().any(images::ends_with_4_0) => "kraft-4.0",
-            (ControlPlane::Kraft, _) => NEWEST,
+        let preset = match plane {
+            ControlPlane::Kraft if self.images().any(images::ends_with_4_0) => "kraft-4.0",
+            ControlPlane::Kraft if !self.has_table => NEWEST,
+            ControlPlane::Kraft | ControlPlane::ZooKeeper => pasted::guess_release(self.dialect, Some(plane)),
         };
         assumed.push(format!("release {preset}"));
         preset.clone_into(&mut scenario.preset);

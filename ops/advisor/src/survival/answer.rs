@@ -1,6 +1,6 @@
 //! Joins the tables, the advice and the bugs into one answer.
 
-use scenarios::diagnosis::answer::Outcome;
+use scenarios::diagnosis::answer::{Cause, Outcome};
 use sim_formats::build::Refusal;
 use sim_formats::trace::TraceFile;
 
@@ -53,9 +53,34 @@ impl Survival {
             .flat_map(|table| table.rows.iter().map(move |row| (table, row)))
     }
 
-    /// Returns the run in which the weakest row loses a record, and a name for it. A blackout needs no explanation.
+    /// Returns the cause of each loss that needs only one broker or one rack to fail. It is `None` if the only copy of a record
+    /// is on the disks that fail.
+    pub fn single_losses(&self) -> impl Iterator<Item = Option<&Cause>> {
+        let rows = self.rows().filter(|(_, row)| row.is_decisive());
+        let bugs = self.bugs.iter().filter(|bug| bugs::needs_one_broker(bug));
+        rows.map(|(_, row)| row.effect.cause())
+            .chain(bugs.map(|bug| Some(&bug.cause)))
+    }
+
+    /// Whether a row that is safe now would lose records once followers lag.
+    pub fn depends_on_followers(&self) -> bool {
+        self.tables.iter().any(Table::depends_on_followers)
+    }
+
+    /// Whether one broker or one rack has the majority of the voters. No trial takes their disks.
+    pub fn has_untried_disks(&self) -> bool {
+        self.single_failures().any(|row| row.effect.records.lack_quorum)
+    }
+
+    /// Returns the run of the first loss in the verdict, and a name for it. A blackout needs no explanation.
     pub fn trace(&self) -> Option<(String, TraceFile)> {
-        let (table, row) = self.weakest().filter(|(_, row)| row.failure != Failure::Blackout)?;
+        let decisive = self.weakest_of(Row::is_decisive);
+        if let (None, Some(bug)) = (decisive, self.bug_of_one_broker()) {
+            return Some((bug.cause.name().unwrap_or("bug").to_owned(), bugs::trace(bug)?));
+        }
+        let (table, row) = decisive
+            .or(self.weakest())
+            .filter(|(_, row)| row.failure != Failure::Blackout)?;
         let partition = row.partitions.first().unwrap_or(&table.partitions[0]);
         Some((
             format!("{partition}-{}", row.failure.name()),

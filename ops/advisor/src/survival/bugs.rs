@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 
 use checker::properties::Harm;
+use models::config::TimeModel;
 use scenarios::diagnosis::answer::Outcome;
 use scenarios::diagnosis::judge::Judge;
 use scenarios::diagnosis::survey::Survey;
 use scenarios::diagnosis::within_reach::bugs_within_reach;
 use sim_formats::scenario::schema::{Client, Faults, Scenario};
+use sim_formats::trace::{Run, TraceFile};
 
 use super::Table;
 use super::effects::Simulator;
@@ -22,6 +24,24 @@ pub(super) fn searchable(trial: &Trial<'_>, faults: Faults) -> Scenario {
         faults,
         ..trial.undisturbed()
     }
+}
+
+/// Whether a loss needs the failure of only one broker.
+pub(super) fn needs_one_broker(loss: &Outcome) -> bool {
+    loss.faults.kill + loss.faults.power < 2
+}
+
+/// Returns the run of a loss that a search has found.
+pub(super) fn trace(loss: &Outcome) -> Option<TraceFile> {
+    let case = loss.case.as_ref()?;
+    let run = Run {
+        scenario: &case.scenario,
+        pace: TimeModel::Free,
+        seed: 0,
+        decisions: &case.found.decisions,
+        violation: Some(&case.found.violation),
+    };
+    TraceFile::record(&run).ok()
 }
 
 /// Returns the losses that need at most one delay, and the names of the bugs that may need more.

@@ -28,3 +28,4 @@ pub use effects::{Effect, Loss, Records, Writes};
 pub use failures::Failure;
 pub use moves::{Move, Reassignment};
 pub use tables::{Row, Table, losses};
+pub use text::WHILE_IN_SYNC;

@@ -13,13 +13,13 @@ use scenarios::diagnosis::survey::{RaceLength, Survey};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::{Acks, Client, Control, Faults};
-use sim_formats::trace::{Run, TraceFile};
+use sim_formats::trace::TraceFile;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_tools::ids::{NodeId, PartitionIndex};
 use sim_tools::tools::reassign::Row as Target;
 
 use super::Cluster;
-use super::bugs::searchable;
+use super::bugs::{self, searchable};
 use super::cluster::reassign;
 use super::effects::{Effect, Simulator, Writes};
 use super::failures::{Domains, Failure};
@@ -72,15 +72,22 @@ impl Reassignment {
             .iter()
             .filter_map(|one| Some((&one.partitions[0], one.loss.as_ref()?)));
         let (partition, loss) = losses.min_by_key(|(_, loss)| loss.faults.kill)?;
-        let case = loss.case.as_ref()?;
-        let run = Run {
-            scenario: &case.scenario,
-            pace: TimeModel::Free,
-            seed: 0,
-            decisions: &case.found.decisions,
-            violation: Some(&case.found.violation),
-        };
-        Some((format!("{partition}-reassignment"), TraceFile::record(&run).ok()?))
+        Some((format!("{partition}-reassignment"), bugs::trace(loss)?))
+    }
+
+    /// Returns the losses while the reassignment runs.
+    pub fn losses(&self) -> impl Iterator<Item = &Outcome> {
+        self.moves.iter().filter_map(|one| one.loss.as_ref())
+    }
+
+    /// Whether its own verdict names a loss during a move, or a new one by a single broker or rack.
+    pub fn names_loss(&self) -> bool {
+        self.losses().next().is_some() || self.losing.keys().any(|failure| failure.faults() == Some(1))
+    }
+
+    /// Whether a move cannot complete, or stops the writes of its partition for good.
+    pub fn is_unworkable(&self) -> bool {
+        !self.blocked.is_empty() || !self.unwritable.is_empty()
     }
 
     /// Compares the cluster before and after. [`Move::search`] then finds the losses on the way.

@@ -30,6 +30,14 @@ pub struct Row {
     pub(super) by_partition: BTreeMap<usize, Effect>,
 }
 
+impl Table {
+    /// Whether one failure loses records once followers have left the ISR.
+    pub(super) fn depends_on_followers(&self) -> bool {
+        let has_lag = |row: &&Row| matches!(row.failure, Failure::LagThenLeader | Failure::LinkThenRack);
+        self.rows.iter().filter(has_lag).any(|row| row.effect.loses())
+    }
+}
+
 /// Why a row calls for advice, the most urgent first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Concern {
@@ -46,6 +54,16 @@ impl Row {
     /// Whether it loses records by a failure that other settings survive.
     pub(super) fn is_loss(&self) -> bool {
         !matches!(self.concern(), None | Some(Concern::NoWrites | Concern::LossInBlackout))
+    }
+
+    /// Whether it loses records although only one broker or one rack goes down, and no single follower has to lag. Such a row
+    /// makes the verdict `LOST`.
+    pub(super) fn is_decisive(&self) -> bool {
+        let is_single = matches!(
+            self.failure,
+            Failure::Broker | Failure::Rack | Failure::LinkThenRack | Failure::Restart
+        );
+        is_single && self.is_loss()
     }
 
     pub(super) fn concern(&self) -> Option<Concern> {

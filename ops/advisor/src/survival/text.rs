@@ -7,12 +7,15 @@ use sim_formats::build::model_acks;
 use sim_formats::scenario::schema::{Acks, Control};
 use sim_text::input::wrap;
 
+use super::bugs::needs_one_broker;
 use super::failures::fewest_necessary;
 use super::tables::{Concern, worst};
 use super::{Advice, Cluster, Effect, Failure, Reassignment, Row, Survival, Table, Writes};
 use crate::audit::{Condition, FailureDomain, FaultKind};
 
 const NAMES_MAX: usize = 3;
+/// The condition of each all-clear that followers outside the ISR would overturn.
+pub const WHILE_IN_SYNC: &str = "while the followers are in sync";
 /// The widths of the three columns, which fill 100 with their margins.
 const WIDTHS: [usize; 3] = [30, 13, 51];
 
@@ -83,7 +86,7 @@ impl Effect {
         }
     }
 
-    fn loses(&self) -> bool {
+    pub(super) fn loses(&self) -> bool {
         self.records.are_only_there || self.records.lost_by.is_some()
     }
 
@@ -91,8 +94,8 @@ impl Effect {
         self.loss.as_ref()?.cause()
     }
 
-    /// Says what happens to the records, and which ones are lost.
-    pub fn fate(&self, failure: Failure, condition: &Condition) -> String {
+    /// Says what happens to the records, and which ones are lost. `safe` is the word for no loss, with its condition.
+    fn fate(&self, failure: Failure, condition: &Condition, safe: &str) -> String {
         let records = self.records;
         let fate = match (records.lost_by, failure) {
             (Some(_), Failure::Blackout) if !condition.is_flushed => "LOST: those that were not yet flushed",
@@ -112,10 +115,10 @@ impl Effect {
             }
             _ if records.are_only_there => "unavailable, and LOST if the disks do not return",
             (Some(_), _) => "unavailable; LOST if the leader returns without its data",
-            (None, _) if records.are_unavailable => "safe, but unavailable meanwhile",
-            (None, _) if records.lack_quorum => "safe, but no leader can be replaced",
-            (None, _) if self.writes == Writes::Stop => "safe, and readable",
-            (None, _) => "safe",
+            (None, _) if records.are_unavailable => &format!("{safe}, but unavailable meanwhile"),
+            (None, _) if records.lack_quorum => &format!("{safe}, but no leader can be replaced"),
+            (None, _) if self.writes == Writes::Stop => &format!("{safe}, and readable"),
+            (None, _) => safe,
         };
         match self.cause() {
             Some(cause) if !cause.is_allowed() => format!("{fate} ({cause})"),
@@ -182,20 +185,41 @@ impl Table {
         Line::Bare(format!("  {label:first$}  {writes:second$}  {fate}"))
     }
 
-    /// `has_bug` says that one broker loses records if it returns before the cluster has settled.
-    pub fn lines(&self, cluster: &Cluster, has_bug: bool) -> Vec<Line> {
+    /// Says what a failure does to the records, with each condition on which they are safe. `bugs` lose records before the
+    /// cluster has settled.
+    pub fn fate(&self, cluster: &Cluster, bugs: &[Outcome], failure: Failure, effect: &Effect) -> String {
+        let is_kept = effect.records.lost_by.is_none();
+        if failure.is_restart() && is_kept && cluster.has_combined_nodes() {
+            // The trial of a restart keeps the metadata log, which a combined node has on the same disk.
+            return "safe with persistent disks; not tried with ephemeral".to_owned();
+        }
+
+        // If followers lag, two brokers can be the whole ISR, even where the leader alone accepts no write.
+        let is_conditional = match failure {
+            Failure::Broker | Failure::Rack => self.depends_on_followers(),
+            Failure::TwoBrokers => true,
+            _ => false,
+        };
+        let safe = if is_conditional {
+            &format!("safe {WHILE_IN_SYNC}")
+        } else {
+            "safe"
+        };
+        let fate = effect.fate(failure, &self.condition, safe);
+
+        let is_enough_for = |bug| failure == Failure::TwoBrokers || failure.faults().is_some() && needs_one_broker(bug);
+        if is_kept && bugs.iter().any(is_enough_for) {
+            return format!("{fate}, except for the bug below");
+        }
+        fate
+    }
+
+    pub fn lines(&self, cluster: &Cluster, bugs: &[Outcome]) -> Vec<Line> {
         let [first, ..] = WIDTHS;
         let mut lines = vec![Self::line("what fails", "writes", self.records())];
         for row in &self.rows {
             let of = |label: &str, effect: &Effect| {
-                let mut fate = effect.fate(row.failure, &self.condition);
-                if row.failure.is_restart() && effect.records.lost_by.is_none() && cluster.has_combined_nodes() {
-                    // The trial of a restart keeps the metadata log, which a combined node has on the same disk.
-                    "safe with persistent disks; not tried with ephemeral".clone_into(&mut fate);
-                }
-                if has_bug && row.failure.faults().is_some() && effect.records.lost_by.is_none() {
-                    fate += ", except for the bug below";
-                }
+                let fate = self.fate(cluster, bugs, row.failure, effect);
                 // With `acks=0`, a producer gets no error, so it does not retry.
                 let verb = if self.condition.acks == Acks::None {
                     "lost"
@@ -246,14 +270,72 @@ impl Table {
 }
 
 impl Survival {
-    /// Answers for the records and for the writes, the weakest row first.
+    /// Answers for the records and for the writes. A loss by one broker or rack comes first, and else the all-clear for them.
     pub fn verdict(&self) -> Vec<String> {
-        let loss = self.weakest_of(Row::is_loss);
-        let mut sentences = Vec::from_iter(loss.map(|(table, row)| self.loss_sentence(table, row)));
+        if self.depends_on_followers() {
+            self.sentences(&format!("{WHILE_IN_SYNC}, "))
+        } else {
+            self.verdict_without_condition()
+        }
+    }
+
+    /// Like [`Self::verdict`], for a text that has stated [`WHILE_IN_SYNC`] already.
+    pub fn verdict_without_condition(&self) -> Vec<String> {
+        let has_acks_all = self.tables.iter().all(|table| table.condition.acks == Acks::All);
+        self.sentences(if has_acks_all { "with acks=all, " } else { "" })
+    }
+
+    /// `condition` opens the sentence about the failures that lose no record.
+    fn sentences(&self, condition: &str) -> Vec<String> {
+        let decisive = self.weakest_of(Row::is_decisive);
+        let bug = self.bug_of_one_broker();
+        let mut sentences = Vec::from_iter(match decisive {
+            Some((table, row)) => Some(self.loss_sentence(table, row)),
+            None => bug.map(quick_return),
+        });
         // Mending the loss by one failure may leave that after an everyday event.
         if let Some((table, row)) = self.weakest_of(|row| row.concern() == Some(Concern::LossAfterCut))
-            && loss.is_some_and(|(_, first)| first.failure == Failure::Rack)
+            && decisive.is_some_and(|(_, first)| first.failure == Failure::Rack)
         {
+            sentences.push(self.loss_sentence(table, row));
+        }
+
+        let stop = self
+            .single_failures()
+            .filter(|row| row.effect.writes == Writes::Stop)
+            .min_by_key(|row| row.failure);
+        let safe = self.safe_domains();
+        let writes = resuming(&worst(self.single_failures().map(|row| &row.effect)));
+        if !safe.is_empty() {
+            let how = if bug.is_some() {
+                "crashes or stays down"
+            } else {
+                "fails"
+            };
+            let mut text = format!(
+                "{condition}no record is lost if one {} {how}",
+                prose_list(&safe, "or one")
+            );
+            if stop.is_none() {
+                text += &format!(", and writes {writes}");
+            }
+            sentences.push(text);
+        }
+        if let Some(row) = stop {
+            let mut subject = self.subject(row, |effect| effect.writes == Writes::Stop);
+            if safe.is_empty() && decisive.is_some_and(|(_, losing)| self.subject(losing, Effect::loses) == subject) {
+                "it also".clone_into(&mut subject);
+            }
+            let mut whose = self.whose(row.failure, |effect| effect.writes == Writes::Stop);
+            if whose.is_empty() && self.tables.iter().flat_map(|table| &table.partitions).count() > 1 {
+                whose += " of the partitions that depend on it";
+            }
+            sentences.push(format!("{subject} stops the writes{whose}"));
+        } else if safe.is_empty() && decisive.is_some() {
+            sentences.push(format!("writes {writes}"));
+        }
+
+        if let (None, Some((table, row))) = (decisive, self.weakest_of(Row::is_loss)) {
             sentences.push(self.loss_sentence(table, row));
         }
         if let Some(table) = self.only_unclean() {
@@ -262,63 +344,20 @@ impl Survival {
                 named(&table.partitions)
             ));
         }
-        let stop = self
-            .single_failures()
-            .filter(|row| row.effect.writes == Writes::Stop)
-            .min_by_key(|row| row.failure);
-        let bug = self.bug_of_one_broker();
-        let safe = self.safe_domains();
-        let writes = resuming(&worst(self.single_failures().map(|row| &row.effect)));
-        if !safe.is_empty() {
-            let start = if sentences.is_empty() {
-                "with acks=all, "
-            } else if self.rows().any(|(_, row)| row.concern() == Some(Concern::LossAfterCut)) {
-                // The leader of that loss is one broker, too.
-                "while no follower lags, "
-            } else {
-                ""
-            };
-            let how = if bug.is_some() {
-                "crashes or stays down"
-            } else {
-                "fails"
-            };
-            let mut text = format!("{start}no record is lost if one {} {how}", prose_list(&safe, "or one"));
-            if stop.is_none() {
-                text += &format!(", and writes {writes}");
-            }
-            sentences.push(text);
-        }
-        if let Some(row) = stop {
-            let mut subject = self.subject(row, |effect| effect.writes == Writes::Stop);
-            if safe.is_empty() && loss.is_some_and(|(_, losing)| self.subject(losing, Effect::loses) == subject) {
-                "it also".clone_into(&mut subject);
-            }
-            let mut whose = self.whose(row.failure, |effect| effect.writes == Writes::Stop);
-            if whose.is_empty() && self.tables.iter().flat_map(|table| &table.partitions).count() > 1 {
-                whose += " of the partitions that depend on it";
-            }
-            // One failure is more likely than the two of a loss.
-            let is_first = loss.is_some_and(|(_, losing)| losing.failure.faults() == Some(2));
-            let position = if is_first { 0 } else { sentences.len() };
-            sentences.insert(position, format!("{subject} stops the writes{whose}"));
-        } else if safe.is_empty() && loss.is_some() {
-            sentences.push(format!("writes {writes}"));
-        }
         if let Some(row) = self.single_failures().find(|row| row.effect.records.lack_quorum) {
             sentences.push(format!(
                 "after {}, the quorum has no majority, so no leader is elected. If those disks do not return, the metadata can be lost, which was not tried", self.subject(row, |effect| effect.records.lack_quorum)
             ));
         }
-        sentences.extend(bug.map(quick_return));
+        sentences.extend(decisive.and(bug).map(quick_return));
         sentences.iter().map(|text| sentence(text)).collect()
     }
 
-    pub fn bug_of_one_broker(&self) -> Option<&Outcome> {
-        self.bugs.iter().find(|bug| bug.faults.kill < 2)
+    pub(super) fn bug_of_one_broker(&self) -> Option<&Outcome> {
+        self.bugs.iter().find(|bug| needs_one_broker(bug))
     }
 
-    fn single_failures(&self) -> impl Iterator<Item = &Row> {
+    pub(super) fn single_failures(&self) -> impl Iterator<Item = &Row> {
         self.rows()
             .map(|(_, row)| row)
             .filter(|row| row.failure.faults() == Some(1))

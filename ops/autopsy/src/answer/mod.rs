@@ -99,8 +99,6 @@ pub struct Answer {
     pub verdict: Verdict,
     /// The evidence that `Healthy` needs and the files lack, each with the way to get it.
     pub unproven: Vec<String>,
-    /// Whether the files are only outputs of Kafka's tools, and show all partitions with a leader and all replicas in sync.
-    pub is_sound_snapshot: bool,
     /// The settings of topics that the model lacks, and that can change this answer.
     pub not_modelled: BTreeSet<Gap>,
     /// The troubles of the cluster as a whole and of its nodes, one sentence each.
@@ -194,13 +192,12 @@ impl Answer {
             found = found.max(Verdict::Degraded);
         }
         Self {
-            verdict: if unproven.is_empty() {
-                found
-            } else {
-                found.max(Verdict::Unknown)
+            verdict: match found {
+                _ if unproven.is_empty() => found,
+                Verdict::Healthy if is_snapshot(history) => Verdict::HealthyNow,
+                _ => found.max(Verdict::Unknown),
             },
             unproven,
-            is_sound_snapshot: is_snapshot(history) && found == Verdict::Healthy,
             not_modelled: history
                 .topics
                 .values()

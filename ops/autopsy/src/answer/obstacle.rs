@@ -23,14 +23,23 @@ impl Answer {
 
     /// Returns the first line of a plan or an audit of logs that do not show a quorum with all its voters.
     pub fn caveat(&self) -> Option<String> {
-        let quorum = self.quorum.as_ref().filter(|_| self.time.is_some())?;
-        match quorum.state {
-            QuorumState::Unknown => Some(format!(
+        if self.is_quorum_unknown() {
+            return Some(format!(
                 "Not known: whether the quorum works. Restart nothing before {DESCRIBE_QUORUM} shows it."
-            )),
-            QuorumState::Degraded => Some(quorum.sentence.clone()),
-            QuorumState::Working | QuorumState::Leaderless | QuorumState::Unreachable => None,
+            ));
         }
+        let quorum = self.logged_quorum()?;
+        (quorum.state == QuorumState::Degraded).then(|| quorum.sentence.clone())
+    }
+
+    /// Whether the logs leave open that the quorum has stopped, so that their leaders and ISRs may be out of date.
+    pub fn is_quorum_unknown(&self) -> bool {
+        self.logged_quorum()
+            .is_some_and(|quorum| quorum.state == QuorumState::Unknown)
+    }
+
+    fn logged_quorum(&self) -> Option<&Quorum> {
+        self.quorum.as_ref().filter(|_| self.time.is_some())
     }
 
     /// Returns the reason why the leaders and ISRs alone do not show which broker to start.

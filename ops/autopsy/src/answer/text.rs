@@ -60,14 +60,17 @@ impl Answer {
 
     /// Returns the first line of an answer that has found no trouble, and lacks the evidence to rule it out.
     fn doubt(&self) -> Option<String> {
-        let sentence = match self.unknown_count {
-            _ if self.is_sound_snapshot => {
+        let sentence = match self.verdict {
+            Verdict::HealthyNow => {
                 "All partitions have a leader and all replicas now. A table does not show whether records were lost before."
             }
-            count if count == self.partition_count => "These files do not show the state of any partition.",
-            _ => "These files are not enough to rule out trouble. The last part says what is missing.",
+            Verdict::Unknown if self.unknown_count == self.partition_count => {
+                "These files do not show the state of any partition."
+            }
+            Verdict::Unknown => "These files are not enough to rule out trouble. The last part says what is missing.",
+            _ => return None,
         };
-        (self.verdict == Verdict::Unknown).then(|| sentence.to_owned())
+        Some(sentence.to_owned())
     }
 
     /// Returns one sentence for all partitions with the same trouble.
@@ -96,7 +99,7 @@ impl Answer {
         let mut advice = self.advice.clone();
         // The advice for a partition at risk names the restart already.
         let is_new = |restart: &&Restart| restart.offline.len() + restart.refuses_writes.len() > 0;
-        if self.verdict == Verdict::Unknown && !self.is_sound_snapshot {
+        if self.verdict == Verdict::Unknown {
             advice.push(
                 "Get the files and outputs that the last part names, and ask again. Restart no broker and force no election before."
                     .to_owned(),
@@ -122,7 +125,10 @@ impl Answer {
         let mut lost: Vec<String> = self.lost.iter().map(|lost| lost.sentence.clone()).collect();
         let is_clean = self.lost.iter().all(|lost| lost.certainty == Certainty::Uncommitted);
         let is_clean = is_clean && self.stranded.is_empty() && !self.has_lost_metadata;
-        if is_clean && !matches!(self.verdict, Verdict::Unknown | Verdict::Lost) && self.unknown_count == 0 {
+        if is_clean
+            && !matches!(self.verdict, Verdict::HealthyNow | Verdict::Unknown | Verdict::Lost)
+            && self.unknown_count == 0
+        {
             let cause = if self.removed.is_empty() { "" } else { " by a fault" };
             lost.insert(0, format!("No committed record{cause}, as far as these files show."));
         }
@@ -142,7 +148,8 @@ impl Answer {
         let is_down = self.quorum.as_ref().is_some_and(super::Quorum::is_down);
         match (self.partitions.is_empty(), self.verdict) {
             (_, Verdict::Healthy) if rest == 0 => Some("The cluster has no partition.".to_owned()),
-            _ if rest == 0 || self.is_sound_snapshot => None,
+            (_, Verdict::HealthyNow) => None,
+            _ if rest == 0 => None,
             (true, Verdict::Healthy) => Some(format!(
                 "No partition is in trouble: {rest} {partitions} a leader, and no replica has fallen behind."
             )),

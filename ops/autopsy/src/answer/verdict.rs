@@ -10,6 +10,8 @@ use crate::offsets::Certainty;
 pub enum Verdict {
     /// The files show that the quorum works, that all replicas are in sync, and that no log has lost records.
     Healthy,
+    /// The files are only outputs of Kafka's tools. They show all partitions with a leader and all replicas in sync, but no past.
+    HealthyNow,
     /// Records that were never committed are gone. Only producers with `acks=1` or `acks=0` have lost them.
     Truncated,
     /// The files show no trouble, but they are not enough to rule it out.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use models::metadata::PartitionState;
+use models::rules::{self, ControlPlane};
 use models::terms::ids::BrokerId;
 use sim_core::words::joined;
 use sim_tools::tools::endpoints;
@@ -53,6 +54,10 @@ pub(super) fn read(path: &Path, text: &str, history: &mut History) -> Result<(),
         history.note_file(path, "has rows that are missing or cannot be read");
     }
     history.control.has_table |= table.understood > 0;
+    let has_kraft = history.log.start.is_some() || history.control.voters().is_some();
+    let plane = has_kraft.then_some(ControlPlane::Kraft);
+    history.release.of_table = rules::preset(pasted::guess_release(table.dialect, plane));
+
     // The controller takes a fenced broker out of each ISR, unless it is the last member.
     let led = views()
         .flat_map(|view| &view.partitions)

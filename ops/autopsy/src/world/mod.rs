@@ -71,7 +71,7 @@ pub fn table(history: &History, moment: Moment) -> Result<String, Error> {
         });
         topic.partitions.push(row(entry.index, &step.state));
     }
-    let edition = KafkaRelease::of_preset(history.release.preset().name).ok_or(Error::NoPartition);
+    let edition = KafkaRelease::of_preset(history.release.assumed().name).ok_or(Error::NoPartition);
     let topics: Vec<TopicView> = topics.into_values().collect();
     if topics.is_empty() {
         Err(Error::NoPartition)

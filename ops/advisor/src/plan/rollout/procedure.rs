@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use scenarios::diagnosis::answer::Verdict;
 use serde_json::{Value, json};
 
 /// The steps from the current state of a cluster to the end of a change.
@@ -102,6 +103,14 @@ impl WayBack {
 }
 
 impl Procedure {
+    pub fn verdict(&self) -> Verdict {
+        match (self.problems.is_empty(), self.unknown.is_empty()) {
+            (false, _) => Verdict::NotSafe,
+            (true, false) => Verdict::Inconclusive,
+            (true, true) => Verdict::Ready,
+        }
+    }
+
     pub(super) fn ask(&mut self, question: impl Into<String>, input: impl Into<String>) {
         self.unknown.push(Unknown {
             question: question.into(),
@@ -149,6 +158,7 @@ impl Procedure {
 
 impl fmt::Display for Procedure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "verdict   {}", self.verdict())?;
         for Unknown { question, input } in &self.unknown {
             writeln!(f, "unknown   {question}: add {input}")?;
         }
