@@ -134,6 +134,7 @@ pub fn apply_overrides(
     out.unclean_recovery = out.unclean_recovery.take().or(scenario.unclean_recovery());
     let set_preset = settings.overridden().rfind(|(key, _)| *key == "preset");
     let named = set_preset.map(|(_, name)| name).or(settings.named_preset());
+    let named = named.or(scenario.exact_version());
     out.later_rules = named.and_then(|name| LaterRules::of(name, &scenario));
     // KIP-537 raised both timeouts with 2.5, whose preset stands for 2.4.
     if out.later_rules.iter().any(|rules| rules.named.starts_with("2.4")) {

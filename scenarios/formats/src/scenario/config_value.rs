@@ -1,9 +1,11 @@
 //! The value of a Kafka setting in a scenario: an integer, a boolean or a text.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::de::{self, Visitor};
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use sim_text::secrets;
 
 /// Value of a Kafka setting or of a switch.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -15,6 +17,25 @@ pub enum ConfigValue {
     Bool(bool),
     /// `"compact"`
     Text(String),
+}
+
+/// Writes settings without their passwords. The model reads none of them, and users share their traces and sessions.
+pub(super) fn without_secrets<S: Serializer>(
+    settings: &BTreeMap<String, ConfigValue>,
+    serializer: S,
+) -> Result<S::Ok, S::Error> {
+    let hidden = ConfigValue::Text(secrets::HIDDEN.to_owned());
+    let shown = |(name, value)| {
+        (
+            name,
+            if secrets::is_secret(String::as_str(name)) {
+                &hidden
+            } else {
+                value
+            },
+        )
+    };
+    serializer.collect_map(settings.iter().map(shown))
 }
 
 impl ConfigValue {

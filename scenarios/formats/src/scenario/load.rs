@@ -5,13 +5,13 @@ use std::io::Read;
 use std::ops::Range;
 use std::path::Path as FilePath;
 
-use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind, MarkStyle, Place, Severity, reason};
 use sim_text::input::messages as say;
 use sim_text::input::outline::{Outline, outer_fields};
 use sim_text::input::path::Path;
 use sim_text::input::quote::quoted;
 use sim_text::input::source::Source;
+use sim_text::{encoding, secrets};
 
 use super::layout::ron_options;
 use crate::scenario::control_characters::control_characters;
@@ -19,7 +19,7 @@ use crate::scenario::event::Event;
 use crate::scenario::gaps::Gaps;
 use crate::scenario::layout::{layout, line};
 use crate::scenario::names::Names;
-use crate::scenario::schema::{Control, Scenario};
+use crate::scenario::schema::Scenario;
 use crate::scenario::syntax::{PROBLEMS_MAX, parse};
 use crate::scenario::validate::{Finding, Point, validate};
 
@@ -72,7 +72,9 @@ pub fn load(file: &str, bytes: &[u8], names: &Names<'_>) -> Result<Loaded, Vec<D
     let decoded = encoding::decode(file, Kind::Scenario, bytes).map_err(|problem| vec![*problem])?;
     load_text(file, &decoded, names).map_err(|problems| {
         // The errors about an empty file and about a trace have nothing of the text.
-        if problems.iter().all(|problem| problem.source.is_empty()) || is_meant_as_scenario(&decoded) {
+        if problems.iter().all(|problem| problem.source.is_empty()) && !secrets::is_mentioned(&decoded)
+            || is_meant_as_scenario(&decoded)
+        {
             return problems;
         }
         let problem = Diagnostic::error(Kind::Scenario, &say::FILE_EMPTY).in_file(file);
@@ -133,20 +135,14 @@ fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec
     }
 }
 
-/// Lets a file name its release as `3.9`, `kraft` or `zookeeper`. A version without a model of its own stays and is refused, because a
-/// scenario has no field that could carry the warning about later fixes.
+/// Lets the field `release` take whatever `--release` takes, such as `3.9`, `zk-3.6` or `kraft`.
 fn resolve_release(scenario: &mut Scenario, names: &Names<'_>) {
-    let (prefix, newest) = match scenario.control {
-        Control::ZooKeeper { .. } => ("zk-", "zookeeper"),
-        Control::Kraft { .. } | Control::KraftCombined { .. } => ("kraft-", "kraft"),
-    };
-    let is_meant = |name: &&&str| {
-        name.strip_prefix(prefix)
-            .is_some_and(|version| [version, newest].contains(&&*scenario.preset))
-    };
-    if let Some(name) = names.presets.iter().rfind(is_meant) {
-        (*name).clone_into(&mut scenario.preset);
+    if names.presets.contains(&scenario.preset.as_str()) {
+        return;
     }
+    let exact = scenario.exact_release.take();
+    scenario.set_release(&scenario.preset.clone());
+    scenario.exact_release = exact.or(scenario.exact_release.take());
 }
 
 /// Validates a scenario that did not come from a file, or that has changed since. Its problems have paths, but no places.

@@ -45,7 +45,7 @@ pub struct Scenario {
     pub about: Option<About>,
     /// The release of Kafka (see `docs/presets.md#releases-and-switches`). Names that begin with `zk-` need `control: ZooKeeper(...)`, and the others KRaft. With
     /// `--release`, a scenario takes the control plane of the release. There, a bare version such as `3.5` keeps the control
-    /// plane of your files, or else means KRaft from 3.3 on. Default: the newest release. `preset` is the older name of this field.
+    /// plane of your files, or else means KRaft from 3.3 on. Default: the newest release. The field takes the same names. `preset` is its older name.
     /// Example: `release: "kraft-3.9"`.
     #[serde(default = "newest_preset", alias = "release")]
     pub preset: String,
@@ -91,6 +91,7 @@ pub struct Scenario {
     /// Kafka settings of all nodes (see `docs/settings.md`). Default: those of the release. Example:
     /// `settings: {"replica.lag.time.max.ms": 10000}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(serialize_with = "crate::scenario::config_value::without_secrets")]
     pub settings: BTreeMap<String, ConfigValue>,
     /// Settings and files of the real cluster that the model lacks, each with its reason. Each result begins with them (see
     /// `docs/not-modelled.md`). Example: `not_modelled: {"flush.ms=10": "a flush by time"}`.
@@ -119,6 +120,7 @@ pub struct Scenario {
     /// Settings in which the files of the KRaft controllers differ from `settings`. Only `min.insync.replicas` can. Example:
     /// `controller_settings: {"min.insync.replicas": 1}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(serialize_with = "crate::scenario::config_value::without_secrets")]
     pub controller_settings: BTreeMap<String, ConfigValue>,
     /// The rack or site of each broker (`broker.rack`) and controller. The placement of replicas follows racks, and a command such as
     /// `.power a` can name one. Example: `racks: {1: "a", 2: "b", 101: "c"}`.

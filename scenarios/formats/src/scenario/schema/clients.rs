@@ -185,6 +185,7 @@ pub enum Client {
         /// Kafka's properties of a producer, and `library` (see `docs/shell.md`). `"batch.size": 0` gives each record a batch.
         /// Default: those of the library. Example: `properties: {"linger.ms": 0, "library": "librdkafka"}`.
         #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        #[serde(serialize_with = "crate::scenario::config_value::without_secrets")]
         properties: BTreeMap<String, ConfigValue>,
     },
 }
