@@ -179,14 +179,14 @@ fn a_damaged_or_foreign_checkpoint_is_refused() {
 #[test]
 fn a_full_disk_pauses_checkpoints_and_not_the_search() {
     let folder = tempfile::tempdir().expect("there is a temporary folder");
-    let (file, obstacle) = (folder.path().join("check"), folder.path().join("check.tmp"));
+    let file = folder.path().join("check");
     let config = small(Features::KRAFT_4_3, &[(Fault::Kill, 1)]);
     let (expected, _) = whole(&world(&config), &BfsOptions::default());
     // A folder blocks the path of the new file, like a full disk.
-    fs::create_dir(&obstacle).expect("the folder is new");
+    fs::create_dir(&file).expect("the folder is new");
     let bounds = saved(&BfsOptions::default(), &file, false);
     let blocked = run(&world(&config), &bounds).expect("the search goes on");
-    assert!(blocked.unsaved.is_some() && !file.exists());
+    assert!(blocked.unsaved.is_some() && !file.is_file());
     assert_eq!(
         (blocked.verdict, blocked.digest),
         (expected.verdict.clone(), expected.digest)
@@ -196,7 +196,7 @@ fn a_full_disk_pauses_checkpoints_and_not_the_search() {
     let freed = search(&bounds, &world(&config), &mut |_| {
         rounds += 1;
         if rounds == 5 {
-            fs::remove_dir(&obstacle).expect("it is empty");
+            fs::remove_dir(&file).expect("it is empty");
         }
         ControlFlow::Continue(())
     });

@@ -2,9 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
+use sim_text::whole_file;
+
 use crate::call::Call;
 use crate::exit::CallError;
-use crate::saving;
 
 /// The word that stands for these files.
 const NAME: &str = "example-outage";
@@ -31,11 +32,8 @@ pub fn paths(call: &mut Call<'_>, given: &[PathBuf]) -> Result<Vec<PathBuf>, Cal
         return Ok(given.to_vec());
     }
     let folder = Path::new(call.settings.out()).join(NAME);
-    for (name, bytes) in FILES {
-        let file = folder.join(name);
-        saving::make_folder(&file.parent().unwrap_or(&folder).to_string_lossy())?;
-        saving::replace(&file.to_string_lossy(), bytes)?;
-    }
+    let files = Vec::from_iter(FILES.iter().map(|(name, bytes)| (folder.join(name), bytes)));
+    whole_file::write_all(&files, whole_file::nothing)?;
     call.out
         .hint(format_args!("the files of this outage are in {}", folder.display()));
     Ok(vec![folder])

@@ -3,6 +3,7 @@
 use scenarios::diagnosis::answer::Exit;
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, Severity, SourceLine};
 use sim_text::input::spelling::{Listing, did_you_mean, unknown_name};
+use sim_text::whole_file::WriteError;
 
 /// The problems that ended a command without an answer.
 #[derive(Clone, Debug)]
@@ -49,6 +50,12 @@ impl From<Diagnostic> for CallError {
 impl From<Box<Diagnostic>> for CallError {
     fn from(problem: Box<Diagnostic>) -> Self {
         CallError(vec![*problem])
+    }
+}
+
+impl From<WriteError> for CallError {
+    fn from(error: WriteError) -> Self {
+        Diagnostic::from(error).into()
     }
 }
 

@@ -262,6 +262,29 @@ pub fn expect(given: &str, text: &str, taken: &[File], kind: Kind, wanted: &str)
     }
 }
 
+/// Returns true if each line of a text belongs to one of the tables that `sim run --show` prints.
+pub fn has_only_tables(text: &str) -> bool {
+    const STARTS: [&str; 4] = ["Topic: ", "\tTopic: ", "  broker ", "no controller leads"];
+    let mut is_below_head = false;
+    text.lines().all(|line| {
+        let words = Vec::from_iter(line.split_whitespace());
+        let is_head = matches!(words[..], ["GROUP", "TOPIC", "PARTITION", ..]) || line.starts_with("NodeId\t");
+        let is_row =
+            is_below_head && words.len() > 5 && words[2].trim_matches('-').bytes().all(|it| it.is_ascii_digit());
+        is_below_head = is_head || is_row;
+
+        // The status of a quorum and the head of a log have no common start.
+        let is_status = words.first().is_some_and(|name| name.ends_with(':')) && line.contains(":  ");
+        let is_parsed = (is_status || line.contains("  epoch ")) && pasted::has_table(line);
+        let is_cluster = matches!(words[..], ["ClusterId:" | "MaxFollowerLagTimeMs:", _]);
+        words.is_empty()
+            || is_below_head
+            || is_parsed
+            || is_cluster
+            || STARTS.iter().any(|start| line.starts_with(start))
+    })
+}
+
 /// Returns true if a line starts like the commands and events of a recording: `[  12.34] `.
 fn is_recorded(line: &str) -> bool {
     let time = line.strip_prefix('[').and_then(|rest| rest.split_once("] "));

@@ -26,6 +26,7 @@ mod loaded;
 mod metrics_server;
 mod named_runs;
 mod on_kafka;
+mod out_of_memory;
 mod overrides;
 mod overview;
 mod pages;
@@ -72,9 +73,13 @@ pub fn run() -> ExitCode {
             .map(|word| word.to_string_lossy().into_owned()),
     );
     crash::install(
-        format!("{} {}", program_name::program(), typed.join(" "))
-            .trim_end()
-            .to_owned(),
+        format!(
+            "{} {}",
+            program_name::program(),
+            sim_text::secrets::masked_arguments(typed.clone()).join(" ")
+        )
+        .trim_end()
+        .to_owned(),
         checker::explore::seed_under_way,
         sim_shell::panics::is_caught,
     );
@@ -129,6 +134,7 @@ fn call(cli: Cli) -> Exit {
         settings.characters(),
         settings.verbosity,
     );
+    out_of_memory::watch(&settings);
     // These two commands print their own durations.
     let timed = settings.timing == Timing::Shown && !matches!(cli.verb, Some(Verb::Explore(_) | Verb::Mutants(_)));
     let start = Instant::now();

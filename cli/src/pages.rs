@@ -1,7 +1,5 @@
 //! What the commands that write or serve a web page share: its first cluster, its language, its traces and its file.
 
-use std::fs::File;
-use std::io::Read;
 use std::path::Path;
 
 use page::report::TraceInput;
@@ -9,16 +7,17 @@ use page::{PathLesson, Session, Size, orders_topic};
 use sim_explain::causality::Causality;
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::Scenario;
+use sim_text::whole_file::{self, WriteError};
 
 use crate::args::Lang;
 use crate::call::Call;
 use crate::exit::CallError;
+use crate::input;
 use crate::loaded::{LoadedTrace, StepFilter};
 use crate::settings::Source;
-use crate::{input, saving};
 
-/// Number of bytes to read from an existing file. A page of `sim` has its name there.
-const HEAD_BYTES: u64 = 1024;
+/// The part of a page that has the name of its generator.
+const HEAD_CHARACTERS: usize = 1024;
 
 /// Returns the session that a page begins with. The default cluster gets one partition, to which only the user writes.
 pub fn first_session(
@@ -76,14 +75,21 @@ pub fn trace_input<'t, 'c>(
     }
 }
 
+/// Returns true for a page of `sim`, which has its name in its head.
+fn is_page(text: &str) -> bool {
+    let head: String = text.chars().take(HEAD_CHARACTERS).collect();
+    text.starts_with('<') && page::document::is_page(&head)
+}
+
 /// Refuses a path that cannot be written, and a file that is not a page of `sim`.
 pub fn can_write(path: &str) -> Result<(), CallError> {
-    if Path::new(path).is_file() {
-        let mut head = Vec::new();
-        let read = File::open(path).and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head));
-        if read.is_ok() && !head.is_empty() && !page::document::is_page(&String::from_utf8_lossy(&head)) {
-            return Err(saving::name_in_use(path).help("choose another name with --out"));
-        }
-    }
-    saving::check_file(path)
+    whole_file::check(Path::new(path), is_page).map_err(|error| match error {
+        WriteError::InUse(_) => CallError::from(error).help("choose another name with --out"),
+        _ => error.into(),
+    })
+}
+
+/// Writes a page, which may replace only an earlier page.
+pub fn write_page(path: &str, html: &str) -> Result<(), CallError> {
+    Ok(whole_file::write(Path::new(path), html, is_page)?)
 }

@@ -8,12 +8,14 @@ use std::path::Path;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sim_text::input::diagnostic::Kind;
+use sim_text::secrets;
+use sim_text::whole_file::{self, WriteError};
 
 use crate::args::{Cli, Verb};
 use crate::call::Call;
 use crate::exit::CallError;
+use crate::input;
 use crate::settings::{Settings, Source};
-use crate::{input, saving};
 
 /// Maximum size of a file in bytes.
 const BYTES_MAX: u64 = 1 << 32;
@@ -52,12 +54,32 @@ pub fn is_one(start: &str) -> bool {
     start.starts_with(&format!(r#"{{"schema":"{SCHEMA}"#))
 }
 
+/// Returns true if a text is the part that this command line saves.
+fn is_same_part(text: &str, shard: Option<(u64, u64)>) -> bool {
+    let head = serde_json::from_str::<Head>(text.lines().next().unwrap_or_default());
+    head.is_ok_and(|mut head| {
+        migrate(&mut head.words);
+        is_one(text) && head.shard == shard.unwrap_or((0, 1)) && head.words == shared_arguments()
+    })
+}
+
+/// Refuses a file that is not the earlier result of the same question and the same shard. Commands call this before their work.
+pub fn can_save(file: &str, shard: Option<(u64, u64)>) -> Result<(), CallError> {
+    whole_file::check(Path::new(file), |text| is_same_part(text, shard)).map_err(|error| match error {
+        WriteError::InUse(_) if is_one(&input::start(file)) => {
+            CallError::io(format!("{file} has another shard, or a part of another command"))
+                .help("give each part a file of its own")
+        }
+        _ => error.into(),
+    })
+}
+
 /// Returns the words of the command line without those that only concern one part.
-fn shared_arguments(words: impl Iterator<Item = String>) -> Vec<String> {
+fn shared_arguments() -> Vec<String> {
     const OWN: [&str; 4] = ["--shard", "--save", "--jobs", "--out"];
     let mut common = Vec::new();
     let mut is_value = false;
-    for word in words {
+    for word in secrets::masked_arguments(std::env::args().skip(1)) {
         let flag = word.split('=').next().unwrap_or_default();
         if std::mem::take(&mut is_value) {
             continue;
@@ -91,7 +113,7 @@ pub fn share<T>(all: Vec<T>, shard: Option<(u64, u64)>) -> Vec<T> {
     own.map(|(_, one)| one).collect()
 }
 
-/// Writes a part to a file, which may replace only an earlier part. If that fails, the error follows the answer.
+/// Writes a part to a file, which may replace only the same part. If that fails, the error follows the answer.
 ///
 /// - `shard`: the part and the number of parts. `None` is the only part.
 /// - `interrupted`: whether it was interrupted.
@@ -108,18 +130,15 @@ pub fn save_part(
     let head = Head {
         schema: format!("{SCHEMA}{FORMAT}"),
         version: env!("CARGO_PKG_VERSION").to_owned(),
-        words: shared_arguments(std::env::args().skip(1)),
+        words: shared_arguments(),
         shard: shard.unwrap_or((0, 1)),
         interrupted,
         common,
     };
     let head = serde_json::to_string(&head).expect("the head can be written as JSON");
-    let is_used = Path::new(file).metadata().is_ok_and(|it| it.is_file() && it.len() > 0);
-    call.out.files.named(if is_used && !is_one(&input::start(file)) {
-        Err(saving::name_in_use(file))
-    } else {
-        saving::replace(file, format!("{head}\n{lines}{END}"))
-    });
+    let text = format!("{head}\n{lines}{END}");
+    let written = whole_file::write(Path::new(file), text, |earlier| is_same_part(earlier, shard));
+    call.out.files.named(written);
 }
 
 /// Returns the error for a file of parts.

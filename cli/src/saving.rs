@@ -1,14 +1,14 @@
 //! Saves the results of all commands, and decides what a result that cannot be saved does to the exit code.
 //!
 //! A command saves its files before it prints, so that its answer names only files that exist. A failure does not end the
-//! command: [`SavedFiles`] holds the error until the answer is printed. Each file is written whole or not at all.
+//! command: [`SavedFiles`] holds the error until the answer is printed. [`whole_file`] writes each file.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use scenarios::diagnosis::answer::Exit;
-use sim_text::input::diagnostic::{Diagnostic, reason};
-use sim_text::whole_file;
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::whole_file::{self, WriteError};
 
 use crate::exit::CallError;
 
@@ -54,7 +54,8 @@ impl SavedFiles {
     }
 
     /// Takes the result of writing a file that the user has named with a flag such as `--save`.
-    pub fn named<T>(&mut self, written: Result<T, CallError>) -> Option<T> {
+    pub fn named<T>(&mut self, written: Result<T, impl Into<CallError>>) -> Option<T> {
+        let written = written.map_err(Into::<CallError>::into);
         if let Err(error) = &written {
             self.exit_of_named.get_or_insert(error.exit());
         }
@@ -105,87 +106,27 @@ fn write_numbered(folder: &str, name: &str, ending: &str, text: &str) -> Result<
         let problems = error.help(CHOOSE_OUT).0.into_iter();
         CallError(Vec::from_iter(problems.map(|it| it.note("the result is not saved"))))
     };
-    make_folder(folder).map_err(unsaved)?;
-    let mut paths = (1..=SAME_NAME_MAX).map(|number| match number {
-        1 => format!("{folder}/{name}{ending}"),
-        _ => format!("{folder}/{name}-{number}{ending}"),
-    });
-    let Some(path) = paths.find(|path| !Path::new(path).exists() || has_text(path, text)) else {
-        let message = format!("{folder} has {SAME_NAME_MAX} files called {name} already");
-        return Err(unsaved(CallError::io(message)));
-    };
-    let is_new = !Path::new(&path).exists();
-    write_new(&path, text).map_err(unsaved)?;
-    Ok((path, is_new))
-}
-
-fn has_text(path: &str, text: &str) -> bool {
-    Path::new(path).is_file() && fs::read(path).is_ok_and(|there| there == text.as_bytes())
-}
-
-/// Writes a file, unless a file with other content has its name.
-pub fn write_new(path: &str, text: &str) -> Result<(), CallError> {
-    if has_text(path, text) {
-        return Ok(());
+    for number in 1..=SAME_NAME_MAX {
+        let path = match number {
+            1 => format!("{folder}/{name}{ending}"),
+            _ => format!("{folder}/{name}-{number}{ending}"),
+        };
+        let is_new = !Path::new(&path).exists();
+        // The user has not named this path, so a folder or a pipe there is just another name in use.
+        if !is_new && !Path::new(&path).is_file() {
+            continue;
+        }
+        match whole_file::write_all(&[(PathBuf::from(&path), text)], whole_file::nothing) {
+            Ok(()) => return Ok((path, is_new)),
+            Err(WriteError::InUse(_)) => {}
+            Err(error) => return Err(unsaved(error.into())),
+        }
     }
-    if Path::new(path).is_file() {
-        return Err(name_in_use(path));
-    }
-    replace(path, text)
+    let message = format!("{folder} has {SAME_NAME_MAX} files called {name} already");
+    Err(unsaved(CallError::io(message)))
 }
 
-/// Writes a file in place of an earlier one, which stays as it is if the write fails.
-pub fn replace(path: &str, content: impl AsRef<[u8]>) -> Result<(), CallError> {
-    has_folder(path)?;
-    whole_file::write(Path::new(path), content).map_err(|why| unwritten(path, &why))
-}
-
-pub fn make_folder(folder: &str) -> Result<(), CallError> {
-    fs::create_dir_all(folder).map_err(|why| no_folder(folder, &why))
-}
-
-/// Refuses a folder that takes no files, and does not create it.
+/// Refuses a folder of `--out` that takes no files, and does not create it.
 pub fn check_folder(folder: &str) -> Result<(), CallError> {
-    let nearest = Path::new(folder).ancestors().find(|path| path.exists());
-    let nearest = nearest.unwrap_or(Path::new("."));
-    if !nearest.is_dir() {
-        return Err(no_folder(folder, &std::io::ErrorKind::AlreadyExists.into()).help(CHOOSE_OUT));
-    }
-    let tried = try_to_write(&nearest.join(format!(".sim-{}", std::process::id())));
-    tried.map_err(|why| unwritten(&format!("into the folder {folder}"), &why).help(CHOOSE_OUT))
-}
-
-/// Refuses a path that cannot be written, and leaves the file as it is.
-pub fn check_file(path: &str) -> Result<(), CallError> {
-    has_folder(path)?;
-    try_to_write(Path::new(path)).map_err(|why| unwritten(path, &why))
-}
-
-/// Opens the file, because permissions do not show a read-only disk.
-fn try_to_write(path: &Path) -> std::io::Result<()> {
-    let is_new = path.symlink_metadata().is_err();
-    fs::File::options().create(true).append(true).open(path)?;
-    if is_new { fs::remove_file(path) } else { Ok(()) }
-}
-
-/// Refuses a path whose folder does not exist.
-pub fn has_folder(path: &str) -> Result<(), CallError> {
-    let folder = Path::new(path).parent().filter(|folder| !folder.as_os_str().is_empty());
-    if folder.is_some_and(|folder| !folder.is_dir()) {
-        let refusal = CallError::io(format!("cannot write {path}: the folder does not exist"));
-        return Err(refusal.help("create it, or choose another place"));
-    }
-    Ok(())
-}
-
-pub fn name_in_use(path: &str) -> CallError {
-    CallError::io(format!("{path} already exists with different content")).help("choose another name")
-}
-
-pub fn unwritten(path: &str, why: &std::io::Error) -> CallError {
-    CallError::io(format!("cannot write {path}: {}", reason(why))).help("choose another place")
-}
-
-fn no_folder(folder: &str, why: &std::io::Error) -> CallError {
-    CallError::io(format!("cannot make the folder {folder}: {}", reason(why))).help("choose another place")
+    whole_file::check_folder(Path::new(folder)).map_err(|error| CallError::from(error).help(CHOOSE_OUT))
 }

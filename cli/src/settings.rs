@@ -192,7 +192,7 @@ impl Settings {
         let timing = if global.timing { Timing::Shown } else { Timing::Hidden };
         let mut settings = Settings {
             values,
-            overrides: global.set.iter().map(|word| with_released_key(word)).collect(),
+            overrides: sim_text::secrets::masked_arguments(global.set.iter().map(|word| with_released_key(word))),
             releases: Vec::new(),
             racks: Vec::new(),
             timing,

@@ -13,6 +13,7 @@ use sim_steps::Steps;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 use sim_text::input::spelling::did_you_mean;
+use sim_text::whole_file;
 use wire::Session;
 
 use crate::call::Call;
@@ -20,7 +21,7 @@ use crate::exit::CallError;
 use crate::file_kind::{self, File};
 use crate::named_runs::embedded;
 use crate::settings::Source;
-use crate::{input, named_runs, overrides, saving, steps};
+use crate::{input, named_runs, overrides, steps};
 
 /// Maximum size of a trace file in bytes.
 pub const BYTES_MAX: u64 = 64 << 20;
@@ -228,17 +229,14 @@ pub fn keep(call: &mut Call<'_>, trace: &TraceFile, name: &str) -> Option<String
 
 /// Refuses a path for a trace that lacks its folder, or that names another kind of file. Commands call this before a long search.
 pub fn can_save_as(path: &str) -> Result<(), CallError> {
-    saving::has_folder(path)?;
-    let is_trace = || std::fs::read_to_string(path).is_ok_and(|there| File::of(&there) == Some(File::Trace));
-    if Path::new(path).is_file() && !is_trace() {
-        return Err(saving::name_in_use(path));
-    }
-    Ok(())
+    Ok(whole_file::check(Path::new(path), TraceFile::is_one)?)
 }
 
 /// Writes a trace to a path of the user's choice, and returns that path. If that fails, the error follows the answer.
 pub fn save_as(call: &mut Call<'_>, trace: &TraceFile, path: &str) -> Option<String> {
-    call.out.files.named(saving::write_new(path, &trace.to_text()))?;
+    // A trace can be the only record of a long search, or the input of this command, so it is not replaced.
+    let written = whole_file::write(Path::new(path), trace.to_text(), whole_file::nothing);
+    call.out.files.named(written)?;
     Some(path.to_owned())
 }
 

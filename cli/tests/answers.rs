@@ -95,8 +95,8 @@ fn a_checkpoint_that_another_search_uses_is_refused() {
     use rustix::fs::{FlockOperation, flock};
 
     let folder = Folder::new();
-    folder.write("kept/smallest-check.lock", "");
-    let lock = File::open(folder.path().join("kept/smallest-check.lock")).expect("it was written");
+    folder.write("kept/smallest-check.checkpoint.lock", "");
+    let lock = File::open(folder.path().join("kept/smallest-check.checkpoint.lock")).expect("it was written");
     flock(&lock, FlockOperation::LockExclusive).expect("nobody else has it");
     let refused = folder.line("check --checkpoint kept");
     assert_eq!((refused.code, refused.stdout.as_str()), (4, ""));
@@ -107,11 +107,13 @@ fn a_checkpoint_that_another_search_uses_is_refused() {
     assert!(folder.files().is_empty(), "{:?}", folder.files());
 }
 
+#[cfg(unix)]
 #[test]
 fn a_search_goes_on_though_its_checkpoint_cannot_be_written() {
     let folder = Folder::new();
-    // A folder blocks the path of the temporary checkpoint file.
-    fs::create_dir_all(folder.path().join("kept/smallest-check.tmp")).expect("the folder is new");
+    // A link without a target blocks the path of the checkpoint.
+    fs::create_dir(folder.path().join("kept")).expect("the folder is new");
+    std::os::unix::fs::symlink("nowhere", folder.path().join("kept/smallest-check.checkpoint")).expect("it is new");
     let ended = folder.line("check --checkpoint kept --max-states 900");
     assert_eq!(ended.code, 3, "{}", ended.stderr);
     assert!(ended.stdout.contains("INCONCLUSIVE"), "{}", ended.stdout);

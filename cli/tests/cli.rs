@@ -109,6 +109,7 @@ mod typed_commands;
 mod typed_disks;
 mod unclean_recovery;
 mod upgrades;
+mod user_files;
 mod validate;
 mod verdicts;
 mod verify;

@@ -19,6 +19,18 @@ const LONG_FUNCTIONS: &[(&str, &str, &str)] = &[];
 /// The crates that determine a run.
 const CORE: [&str; 2] = ["sim-core", "models"];
 
+/// The code that may write without `whole_file`: that module, and the code that works only in folders which `sim` has made for itself.
+const WRITERS: [&str; 8] = [
+    "sim-core/text/src/whole_file.rs",
+    "checker/search/src/engine/checkpoint.rs",
+    "cli/src/commands/check/checkpoint.rs",
+    "ops/autopsy/src/read/unpack.rs",
+    "real/src/",
+    "wire/src/trial/listing.rs",
+    "wire/src/trial/process.rs",
+    "/build.rs",
+];
+
 /// Marks a test of the slow tier. No other test may be ignored.
 const SLOW: &str = r#"#[ignore = "slow"]"#;
 
@@ -27,6 +39,8 @@ const SLOW: &str = r#"#[ignore = "slow"]"#;
 enum Reach {
     Everywhere,
     OutsideTests,
+    /// Outside the tests and the [`WRITERS`].
+    Results,
     Core,
 }
 
@@ -51,6 +65,21 @@ const BANS: &[(Reach, &[&str], &str)] = &[
         Reach::OutsideTests,
         &[".unwrap()"],
         "say why it cannot fail with `expect`, or return the error",
+    ),
+    (
+        Reach::Results,
+        &[
+            "fs::write",
+            "fs::rename",
+            "fs::copy",
+            "fs::create_dir",
+            "fs::create_dir_all",
+            "File::create",
+            "File::create_new",
+            "File::options",
+            "OpenOptions",
+        ],
+        "write with `sim_text::whole_file`, which replaces no file of the user's",
     ),
     (
         Reach::Everywhere,
@@ -176,6 +205,7 @@ fn each_rule_catches_what_it_names() {
         ("sim-core/src/a.rs", "let x: f64 = 1;", "`f64`"),
         ("sim-core/tests/a.rs", "let x = Instant::now();", "`Instant::now`"),
         ("cli/src/a.rs", "    x.unwrap();", "`.unwrap()`"),
+        ("cli/src/a.rs", "std::fs::write(a, b);", "`fs::write`"),
         ("cli/tests/a.rs", "#[ignore]", "`#[ignore`"),
         ("cli/tests/a.rs", "#[ignore = \"flaky\"]", "`#[ignore`"),
         ("cli/tests/a.rs", "#[ignore] // #[ignore = \"slow\"]", "`#[ignore`"),
@@ -284,7 +314,7 @@ fn source_violations(path: &str, text: &str, long: &mut BTreeSet<(String, String
             report(at, "TODO in a comment: do it, or file it where work is kept".into());
         }
         for (reach, word, why) in &bans {
-            let applies = *reach != Reach::OutsideTests || !tests[at];
+            let applies = !matches!(reach, Reach::OutsideTests | Reach::Results) || !tests[at];
             if applies && contains_word(&line.code, word) && text.lines().nth(at).map(str::trim) != Some(SLOW) {
                 report(at, format!("`{word}`: {why}"));
             }
@@ -313,7 +343,12 @@ fn source_violations(path: &str, text: &str, long: &mut BTreeSet<(String, String
 /// Returns the bans of a file whose words occur anywhere in its text, so that its lines are searched only for those.
 fn bans_to_check(path: &str, text: &str) -> Vec<(Reach, &'static str, &'static str)> {
     let in_core = CORE.contains(&crate_of(path));
-    let bans = BANS.iter().filter(|(reach, _, _)| in_core || *reach != Reach::Core);
+    let may_write = WRITERS.iter().any(|writer| path.contains(writer));
+    let bans = BANS.iter().filter(|(reach, _, _)| match reach {
+        Reach::Core => in_core,
+        Reach::Results => !may_write,
+        Reach::Everywhere | Reach::OutsideTests => true,
+    });
     bans.flat_map(|(reach, words, why)| words.iter().map(|word| (*reach, *word, *why)))
         .filter(|(_, word, _)| contains_word(text, word))
         .collect()

@@ -85,7 +85,6 @@ pub use network::{Aim, Release};
 use observer::Traffic;
 pub use options::Options;
 pub use plan::Plan;
-use recorder::set_aside;
 pub use session::{Excerpt, Extent, Purpose, Session, SessionResult, Window};
 pub use sim_cluster::losses::{Loss, LostRecord};
 pub use status::{BrokerStatus, GroupStatus, PartitionStatus, Status};

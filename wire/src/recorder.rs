@@ -1,6 +1,6 @@
 //! Writes the file of a session: a header, and then one line for each input.
 //!
-//! An existing file is renamed to `run.session.1`, and after `.new` the next cluster writes `run-2.session`.
+//! An earlier session is renamed to `run.session.1`, and after `.new` the next cluster writes `run-2.session`.
 
 use std::fs::File;
 use std::io::{BufWriter, Write};
@@ -11,11 +11,15 @@ use sim_core::Span;
 use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::{BUILD, RULES_REVISION};
+use sim_text::whole_file;
 
 use crate::input::Input;
 
 /// The format that this build writes. It also reads format 1, which has no groups, digests or end line.
 pub(crate) const FORMAT: u32 = 2;
+
+/// The first bytes of a session.
+pub(crate) const START: &str = r#"{"session":"#;
 
 /// The first line of a session.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -54,9 +58,8 @@ impl Recorder {
             let (stem, ending) = name.split_at(name.find('.').unwrap_or(name.len()));
             path = path.with_file_name(format!("{stem}-{}{ending}", generation + 1));
         }
-        let refused = |why| format!("cannot write {}: {why}", path.display());
-        let renamed = set_aside(&path).map_err(refused)?;
-        let file = File::create(&path).map_err(refused)?;
+        let (file, renamed) =
+            whole_file::start(&path, |earlier| earlier.starts_with(START)).map_err(|why| why.to_string())?;
         let mut recorder = Self {
             file: BufWriter::new(file),
             failure: None,
@@ -91,24 +94,4 @@ impl Recorder {
             .map_or_else(|| self.file.flush(), Err)
             .map_err(|why| why.to_string())
     }
-}
-
-/// Renames a file with a content to the first free name of `NAME.1`, `NAME.2` and so on, and returns that name.
-///
-/// # Errors
-/// If the file cannot be renamed.
-pub fn set_aside(path: &Path) -> std::io::Result<Option<PathBuf>> {
-    // A link into `/dev`, such as `/dev/stdout`, may lead to a plain file.
-    if path.starts_with("/dev") || !path.metadata().is_ok_and(|file| file.is_file() && file.len() > 0) {
-        return Ok(None);
-    }
-    let numbered = |number: u32| {
-        let mut name = path.as_os_str().to_owned();
-        name.push(format!(".{number}"));
-        PathBuf::from(name)
-    };
-    let free = (1..).map(numbered).find(|name| name.symlink_metadata().is_err());
-    let free = free.expect("a folder has fewer files than there are numbers");
-    std::fs::rename(path, &free)?;
-    Ok(Some(free))
 }

@@ -237,7 +237,8 @@ impl Simulation {
 
     /// Executes a single command of the shell.
     pub(crate) fn execute(&mut self, command: &str) -> Result<ToolOutput, String> {
-        self.record(&Input::Command(command.to_owned()));
+        // No password has an effect on the cluster, so the session replays without it.
+        self.record(&Input::Command(sim_text::secrets::masked(command)));
         let result = input::execute(&mut self.cluster, command);
         input::finish_command(&mut self.cluster);
         self.refresh();

@@ -26,6 +26,9 @@ pub struct Kafka {
     /// With --check: a file with each value that the program has promised to store, one in each line.
     #[arg(long, value_name = "FILE", requires = "check", hide_short_help = true)]
     pub confirmed: Option<String>,
+    /// With --check: name records by the first 48 characters of their values.
+    #[arg(long, requires = "check", hide_short_help = true)]
+    pub show_values: bool,
     /// Address of the Kafka ports, such as 0.0.0.0 for containers. They have no authentication. Default: 127.0.0.1.
     #[arg(long, value_name = "ADDRESS", requires = "kafka", hide_short_help = true)]
     pub listen: Option<std::net::Ipv4Addr>,

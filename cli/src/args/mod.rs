@@ -79,7 +79,7 @@ pub struct Global {
     /// Set a topic, broker or producer setting, a switch, or a field such as `faults.crash`; repeatable.
     #[arg(long, global = true, value_name = "KEY=VALUE")]
     pub set: Vec<String>,
-    /// Memory limit of a search, such as 512MiB (default: 2GiB; for `check`, half of the machine's).
+    /// Memory limit, such as 512MiB (default: 2GiB for a search; half of the machine's for `check` and `spec`).
     #[arg(long, global = true, value_name = "SIZE", value_parser = parse::memory)]
     pub max_mem: Option<u64>,
     /// Print only errors and warnings to stderr.

@@ -237,8 +237,8 @@ of a controller quorum has finished, so use `--faults broker-crash=1` there, whi
 
 With --workers, up to 16 processes pool their memory. Start the same build on all machines within a minute. Process 0 prints \
 the result. If one process dies or is silent for 30 seconds, all stop, and --resume continues from their checkpoints. --exact \
-and --save-graph need a single process. The connections are neither encrypted nor signed. --password-file admits only \
-processes that have the same password, which itself is never sent.")]
+and --save-graph need a single process. Addresses outside this machine need --password-file. The password \
+is never sent, but the connections are not encrypted.")]
 pub struct Check {
     /// Scenario file, name of a built-in scenario, or steps to continue.
     pub scenario: Option<String>,

@@ -167,7 +167,7 @@ pub enum LabVerb {
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
 `validate` accepts the files that `sim` writes, such as scenarios, traces, steps, procedures and labs, the files of an \
-incident, and tables of Kafka's tools. The exit code is 5 if the only problem is a trace that this build does not reproduce.
+incident or a cluster, and tables of Kafka's tools. The exit code is 5 if the only problem is a trace that this build does not reproduce.
 
 Examples:
   $ sim validate out/zk-0.10-7.trace.ron")]

@@ -78,6 +78,9 @@ pub struct Test {
     /// Commands of `sim ctl` that run first, such as kafka-topics --create. Repeatable.
     #[arg(long, value_name = "COMMANDS", hide_short_help = true)]
     pub setup: Vec<String>,
+    /// Name records by the first 48 characters of their values, also in the file of --junit.
+    #[arg(long, hide_short_help = true)]
+    pub show_values: bool,
     /// Write the result as JUnit XML.
     #[arg(long, value_name = "FILE")]
     pub junit: Option<String>,

@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 use sim_formats::scenario::load::to_ron;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
+use sim_text::whole_file;
 
 use super::Call;
 use crate::args::Autopsy;
@@ -21,7 +22,7 @@ use crate::metrics_server::MetricsServer;
 use crate::process::interrupt;
 use crate::process::output::Output;
 use crate::report::{self, Report, sparse};
-use crate::{evidence, example_outage, live, saving};
+use crate::{evidence, example_outage, live};
 
 /// Lines of each part of an answer without `--all`.
 const LINES_MAX: usize = 20;
@@ -118,13 +119,14 @@ fn save(history: &History, answer: &Answer, args: &Autopsy, folder: &str) -> Res
         None => why.into(),
     })?;
     let (played, differs) = incident.play()?;
-    saving::make_folder(folder)?;
     let file = |name: &str| format!("{}/{name}", folder.trim_end_matches('/'));
     let (before, scenario, trace) = (file("before.ron"), file("incident.ron"), file("incident.trace.ron"));
-    // The trace comes first: a folder with another incident is refused before it gets any file of this one.
-    saving::write_new(&trace, &played.trace()?.to_text())?;
-    saving::write_new(&before, &to_ron(&incident.before))?;
-    saving::write_new(&scenario, &to_ron(&incident.scenario))?;
+    let files = [
+        (trace.as_str().into(), played.trace()?.to_text()),
+        (before.as_str().into(), to_ron(&incident.before)),
+        (scenario.as_str().into(), to_ron(&incident.scenario)),
+    ];
+    whole_file::write_all(&files, whole_file::nothing)?;
     let question = match played.violation {
         Some(_) => String::new(),
         None => format!(" --why controller.{}.leader", incident.partition),

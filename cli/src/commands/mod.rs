@@ -40,10 +40,10 @@ mod whence;
 use scenarios::diagnosis::answer::Exit;
 
 use crate::args::help::Extent;
-use crate::args::{Check, Explore, Merge, Verb};
+use crate::args::{Check, Explore, Matrix, Merge, Mutants, Verb};
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult};
-use crate::parts::Parts;
+use crate::parts::{self, Parts};
 use crate::process::output::Output;
 use crate::settings::Settings;
 use crate::{evidence, ignored_flags, overview, traces};
@@ -57,6 +57,24 @@ pub fn call(mut verb: Option<Verb>, settings: Settings, out: &mut Output) -> Com
     let mut is_in_doubt = false;
     let mut last_hint = None;
     if let Some(verb) = &verb {
+        if let Verb::Explore(Explore {
+            save: Some(file),
+            shard,
+            ..
+        })
+        | Verb::Mutants(Mutants {
+            save: Some(file),
+            shard,
+            ..
+        })
+        | Verb::Matrix(Matrix {
+            save: Some(file),
+            shard,
+            ..
+        }) = verb
+        {
+            parts::can_save(file, *shard)?;
+        }
         is_in_doubt = traces::report_doubts(verb, &mut call);
         let stand_in = call.settings.named_preset().and_then(sim_formats::preset::stand_in);
         // Nothing stands above the verdict of a search.

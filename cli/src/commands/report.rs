@@ -19,10 +19,10 @@ use super::Call;
 use crate::answers::outcomes::label_and_text;
 use crate::exit::{CallError, CommandResult};
 use crate::loaded::{self, LoadedTrace, alternative_rules};
-use crate::pages::{can_write, trace_input};
+use crate::pages::{can_write, trace_input, write_page};
 use crate::process::output::Output;
 use crate::report::Report;
-use crate::{classes, labs, on_kafka, saving, steps, traces};
+use crate::{classes, labs, on_kafka, steps, traces};
 
 /// The path and the size of a page.
 struct PageFile<'a> {
@@ -181,7 +181,7 @@ fn fix(opened: &LoadedTrace) -> Option<(String, Config)> {
 
 /// Writes a page, and prints its path and its size.
 fn write(call: &mut Call<'_>, page: &PageFile<'_>, text: String, exit: Exit) -> CommandResult {
-    saving::replace(page.file, text)?;
+    write_page(page.file, &text)?;
     call.answer(page, exit)
 }
 

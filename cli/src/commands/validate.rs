@@ -9,6 +9,7 @@ use scenarios::bugs::{budget_problems, card_problems};
 use scenarios::diagnosis::answer::Exit;
 use scenarios::lab::LabFiles;
 use serde_json::{Value, json};
+use sim_advisor::import::{DescribedFeatures, Files};
 use sim_core::words::counted;
 use sim_formats::build::{build, names};
 use sim_formats::recording::Recording;
@@ -28,7 +29,7 @@ use crate::parts::{self, Parts};
 use crate::pasted::unread;
 use crate::process::output::Output;
 use crate::report::{Report, each, sparse};
-use crate::{classes, input, loaded, pasted, recordings, settings, traces};
+use crate::{classes, cluster_files, input, loaded, pasted, recordings, settings, traces};
 
 /// The label, the role and the standard form of a line of steps.
 type Reading = [String; 3];
@@ -178,7 +179,7 @@ fn large_input(file: &str) -> Option<(&'static str, Vec<Diagnostic>)> {
 fn output_kind(path: &Path, text: &str) -> Option<&'static str> {
     if page::document::is_page(text) {
         Some("web page")
-    } else if text.starts_with("<?xml") && text.contains(r#"<testsuite name="sim test""#) {
+    } else if wire::trial::is_junit(text) {
         Some("JUnit report")
     } else if text.starts_with("digraph ") {
         Some("graph")
@@ -265,7 +266,14 @@ fn validate_file(file: &str, content: &mut Content) -> (&'static str, Vec<Diagno
         Some(File::Table) => return ("table", problems_of(table(file, &text))),
         Some(File::Quorum) => return ("table of a quorum", Vec::new()),
         Some(File::Group) => return ("table of a group", unread(file, &groups::pasted::read(&text).unread)),
-        Some(other) if other.is_of_cluster() || other.is_output() => {
+        Some(other) if other.is_of_cluster() => {
+            let name = other.name().trim_start_matches("a ").trim_start_matches("an ");
+            return (name, problems_of(cluster_files::add(&mut Files::default(), file)));
+        }
+        None if DescribedFeatures::is_in(&text) => {
+            return ("table of features", problems_of(DescribedFeatures::parse(file, &text)));
+        }
+        Some(other) if other.is_output() => {
             let name = other.name().trim_start_matches("a ").trim_start_matches("an ");
             return (name, other.refusal(file, Kind::Io, "a file of sim").0);
         }

@@ -1,6 +1,7 @@
 //! The memory of the machine and of this process, and the limit that `--max-mem` sets for the latter.
 
 use std::ops::ControlFlow;
+use std::time::Duration;
 
 use sysinfo::{ProcessRefreshKind, ProcessesToUpdate, System};
 
@@ -8,6 +9,20 @@ use sysinfo::{ProcessRefreshKind, ProcessesToUpdate, System};
 const FALLBACK_BYTES: u64 = 4 << 30;
 /// Memory of the program before it searches: its code, the scenario and the stacks of its threads.
 const PROGRAM_BYTES: u64 = 56 << 20;
+/// The interval of [`watch`]. A search allocates a few megabytes in this time.
+const WATCH_INTERVAL: Duration = Duration::from_millis(5);
+
+/// Calls `end` on another thread as soon as the process exceeds a limit. Searches stop by themselves before that, with their results so
+/// far, so this is for all other work.
+pub fn watch(bytes: u64, end: impl FnOnce() + Send + 'static) {
+    std::thread::spawn(move || {
+        let mut memory = MemoryLimit::new(bytes);
+        while memory.resident() <= bytes.max(PROGRAM_BYTES) {
+            std::thread::park_timeout(WATCH_INTERVAL);
+        }
+        end();
+    });
+}
 
 /// Returns half of the memory of the machine, or of its container.
 pub fn default_limit() -> u64 {

@@ -111,13 +111,13 @@ pub struct Output {
 }
 
 /// Whether stdout still accepts the answer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(PartialEq, Eq, Debug)]
 enum Closed {
     No,
     /// The reader closed the pipe, as `head` does.
     ByReader,
     /// The answer is incomplete, for this reason.
-    Failed(&'static str),
+    Failed(String),
 }
 
 /// Writes to stderr and ignores errors, because no other stream could report them.
@@ -238,7 +238,7 @@ impl Output {
             Characters::Ascii => ascii(&text),
         };
         if STDOUT_CLOSED.load(Ordering::Relaxed) && !text.is_empty() {
-            self.closed = Closed::Failed("stdout is closed");
+            self.closed = Closed::Failed("stdout is closed".to_owned());
         }
         if self.closed == Closed::No {
             let written = self.stdout.write_all(text.as_bytes());
@@ -260,10 +260,10 @@ impl Output {
     }
 
     /// Returns why the answer is incomplete, if it is. A reader that closes the pipe is no error.
-    pub fn failure(&self) -> Option<&'static str> {
-        match self.closed {
+    pub fn failure(&self) -> Option<String> {
+        match &self.closed {
             Closed::No | Closed::ByReader => None,
-            Closed::Failed(reason) => Some(reason),
+            Closed::Failed(reason) => Some(reason.clone()),
         }
     }
 

@@ -3,11 +3,9 @@
 //! It writes to the current folder for `sim shell` and to `out` for `sim run`, and never overwrites a file. The name
 //! may have no folder and no leading dot. The web UI and `sim ctl` have no `.save`.
 
-use std::fs::{self, File};
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use sim_text::input::diagnostic::reason;
+use sim_text::whole_file::{self, WriteError};
 
 use super::notes::EnteredCommand;
 
@@ -28,16 +26,12 @@ pub fn save(commands: &[EnteredCommand], folder: &Path, name: &str) -> Result<Pa
     } else {
         folder.join(name)
     };
-    let refusal = |why: io::Error| format!("cannot write {}: {}", path.display(), reason(&why));
-    fs::create_dir_all(folder).map_err(refusal)?;
-    // `create_new` also refuses a link, even one without a target.
-    let mut file = File::create_new(&path).map_err(refusal)?;
+    // A link could lead out of the folder.
+    if path.is_symlink() {
+        return Err(WriteError::InUse(path).to_string());
+    }
     let lines = commands.iter().flat_map(|command| &command.lines);
     let text: String = lines.flat_map(|line| [line.as_str(), "\n"]).collect();
-    if let Err(why) = file.write_all(text.as_bytes()) {
-        // An incomplete file would refuse the next attempt.
-        let _ = fs::remove_file(&path);
-        return Err(refusal(why));
-    }
+    whole_file::write_all(&[(path.clone(), text)], whole_file::nothing).map_err(|error| error.to_string())?;
     Ok(path)
 }

@@ -38,7 +38,7 @@ mod validate;
 use std::fs;
 use std::path::Path;
 
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::{Diagnostic, Kind, reason};
 
 use crate::builtin::{Builtin, FOLDERS};
 
@@ -123,7 +123,7 @@ impl Catalogue {
     /// Returns all problems of the catalogue: of kind io if a file cannot be read, otherwise of kind scenario or trace.
     pub fn read(folder: &Path) -> Result<Catalogue, Vec<Diagnostic>> {
         let unreadable = |why: std::io::Error| {
-            let sentence = format!("cannot read the folder {}: {}", folder.display(), read::reason(&why));
+            let sentence = format!("cannot read the folder {}: {}", folder.display(), reason(&why));
             vec![Diagnostic::error(Kind::Io, sentence).help("a catalogue has a folder for each bug, and budgets.ron")]
         };
         let mut names: Vec<String> = Vec::new();

@@ -13,7 +13,7 @@ use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::syntax::explain_flaw;
 use sim_formats::trace::TraceFile;
 use sim_text::encoding;
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::{Diagnostic, Kind, reason};
 use sim_text::input::outline::{Outline, outer_fields};
 use sim_text::input::source::Source;
 
@@ -48,7 +48,7 @@ impl FileText {
     /// Reads a file from disk.
     pub(crate) fn on_disk(path: &Path) -> FileText {
         let file = path.display().to_string().replace(std::path::MAIN_SEPARATOR, "/");
-        let bytes = fs::read(path).map_err(|why| unreadable(&file, reason(&why)));
+        let bytes = fs::read(path).map_err(|why| unreadable(&file, &reason(&why)));
         let text = bytes.and_then(|bytes| encoding::decode(&file, Kind::Scenario, &bytes));
         // A link in a stranger's folder can lead to any file, which the errors of the parser would quote.
         let text = text.and_then(|text| {
@@ -88,17 +88,6 @@ fn is_ours(text: &str) -> bool {
 fn unreadable(file: &str, why: &str) -> Box<Diagnostic> {
     let problem = Diagnostic::error(Kind::Io, format!("cannot read {file}: {why}"));
     Box::new(problem.help("a bug has the files bug.ron, scenario.ron, story.md, regression.trace.ron"))
-}
-
-/// Returns the reason in words that are the same on every operating system.
-pub fn reason(why: &std::io::Error) -> &'static str {
-    match why.kind() {
-        std::io::ErrorKind::NotFound => "there is no such file or folder",
-        std::io::ErrorKind::PermissionDenied => "permission denied",
-        std::io::ErrorKind::IsADirectory => "it is a folder",
-        std::io::ErrorKind::NotADirectory => "it is no folder",
-        _ => "the system reports an error",
-    }
 }
 
 /// Parses a `bug.ron`. Returns `None` for a bug without a regression scenario. Before 0.6, the file had only the fields of a card.

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use sim_text::encoding;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
-use sim_text::whole_file;
+use sim_text::whole_file::{self, Created, WriteError};
 
 use super::embedded::LabFiles;
 use super::schema::Lab;
@@ -66,18 +66,28 @@ impl LabFiles {
             text += &format!("== {see}\n{}", plays.show(see)?);
         }
         let path = Path::new(self.folder).join(TABLES_FILE);
-        whole_file::write(&path, text).map_err(|error| LabError(format!("{}: {error}", path.display())))
+        whole_file::write(&path, text, |earlier| earlier.starts_with("== "))
+            .map_err(|error| LabError(error.to_string()))
     }
 }
 
-/// Writes a template into a new folder.
+/// Writes a template into a new or empty folder. Its files are removed again unless the caller keeps them.
 ///
 /// # Errors
-/// Fails if the folder exists or cannot be written.
-pub fn begin(folder: &str) -> io::Result<()> {
-    fs::create_dir(folder)?;
-    for (name, text) in TEMPLATE {
-        whole_file::write(&Path::new(folder).join(name), text.replace("FOLDER", folder))?;
+/// Fails if the folder has other files, or cannot be written.
+pub fn begin(folder: &str) -> Result<Created, WriteError> {
+    if fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_some()) {
+        return Err(WriteError::Folder(
+            folder.into(),
+            io::ErrorKind::DirectoryNotEmpty.into(),
+        ));
     }
-    Ok(())
+    let mut created = Created::default();
+    created.folder(Path::new(folder))?;
+    for (name, text) in TEMPLATE {
+        let path = Path::new(folder).join(name);
+        whole_file::write(&path, text.replace("FOLDER", folder), whole_file::nothing)?;
+        created.file(path);
+    }
+    Ok(created)
 }

@@ -4,12 +4,14 @@
 //! |---|---|
 //! | [`encoding`] | decodes text files |
 //! | [`input`] | texts that people write, and their problems |
+//! | [`secrets`] | keeps passwords out of messages and saved files |
 //! | [`terminal`] | wraps text and tables to the width of a terminal |
-//! | [`whole_file`] | writes files that are always complete |
+//! | [`whole_file`] | writes the files of all commands |
 
 pub mod encoding;
 pub mod input;
 pub mod renamed;
+pub mod secrets;
 pub mod terminal;
 pub mod whole_file;
 

@@ -127,6 +127,9 @@ pub struct Claims {
     pub confirmed: Option<Vec<(String, u64)>>,
     /// The time from which the program must work. `None` if its clients may come and go.
     pub running_since_ms: Option<u64>,
+    /// Whether findings show the beginning of the value of each record.
+    #[serde(skip)]
+    pub shows_values: bool,
 }
 
 /// The further statements that only `sim test` takes.

@@ -100,7 +100,8 @@ pub struct Content {
     pub digest: u64,
     /// The digest of the key alone.
     pub key: Option<u64>,
-    /// The beginning of the value.
+    /// The beginning of the value. It stays out of sessions, which CI jobs upload.
+    #[serde(default, skip_serializing)]
     pub label: String,
 }
 

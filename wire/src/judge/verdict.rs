@@ -8,6 +8,7 @@
 
 use std::fmt;
 
+use models::terms::ids::RecordId;
 use serde::{Deserialize, Serialize};
 use sim_core::words::{counted, truncated_list};
 
@@ -25,6 +26,9 @@ pub struct Verdict {
     /// The numbers of records that clients have written and read.
     pub written: usize,
     pub read: usize,
+    /// Whether the findings name records by their values.
+    #[serde(skip)]
+    pub shows_values: bool,
 }
 
 /// A kind of damage.
@@ -109,7 +113,7 @@ pub struct Finding {
     pub cause: String,
     /// The number of damaged records.
     pub count: usize,
-    /// The first ones, by their values.
+    /// The first ones, by their names in the session, or on request by their values.
     pub records: Vec<String>,
     /// The id of the first record in the session, if a broker has got it.
     pub record_id: Option<u32>,
@@ -119,7 +123,10 @@ pub struct Finding {
 
 /// A damaged record.
 pub(crate) struct Damage {
-    pub(crate) name: String,
+    /// The beginning of its value.
+    pub(crate) label: String,
+    /// Such as `orders-0@17`.
+    pub(crate) place: String,
     pub(crate) id: Option<u32>,
     pub(crate) time_ms: u64,
 }
@@ -148,7 +155,11 @@ impl Verdict {
         }
         finding.count += 1;
         if finding.records.len() < NAMED_MAX {
-            finding.records.push(damage.name);
+            finding.records.push(match damage.id {
+                _ if self.shows_values => format!("{} ({})", damage.label, damage.place),
+                Some(id) => format!("{} ({})", RecordId(id), damage.place),
+                None => damage.place,
+            });
         }
     }
 }

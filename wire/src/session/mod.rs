@@ -2,7 +2,7 @@
 //!
 //! A session repeats the cluster's side of a run. It has no bytes of records, and the clients do not run again.
 //!
-//! Records are named `m1`, `m2` and so on, and the file has the first 48 characters of each value. Format 2 names its
+//! Records are named `m1`, `m2` and so on, and the file has only hashes of their keys and values. Format 2 names its
 //! build, and has a digest of the state for each half second. Format 1 still opens.
 //!
 //! The commands for traces accept a session. `sim explain` and `sim report` follow a lost record, or else stop at the
@@ -27,13 +27,11 @@ use sim_tools::command::Command;
 
 use crate::Error;
 use crate::input::{Input, execute};
-use crate::recorder::{FORMAT, Header};
+use crate::recorder::{FORMAT, Header, START};
 use replay::{NEVER, Replay};
 
 pub use window::{Excerpt, Extent, Purpose, Window};
 
-/// The start of each session file.
-const START: &str = "{\"session\":";
 /// The time for which a cluster runs on after an added command.
 const RUN_AFTER_COMMAND: Span = Span::from_s(30);
 /// Maximum number of steps of the trace of a session.

@@ -69,6 +69,12 @@ pub fn junit(outcome: &Outcome, describe: impl Fn(&Finding) -> String) -> String
     )
 }
 
+/// Returns true for a report that [`junit`] has written.
+pub fn is_junit(text: &str) -> bool {
+    let suite = text.strip_prefix("<?xml").and_then(|rest| rest.lines().nth(1));
+    suite.is_some_and(|line| line.starts_with(r#"<testsuite name="sim test" "#))
+}
+
 /// Returns a time in seconds.
 fn decimal(time_ms: u64) -> String {
     format!("{}.{:03}", time_ms / 1_000, time_ms % 1_000)

@@ -1,15 +1,15 @@
 //! Reads the values that a program lists for `--confirmed` or `--processed`.
 //!
-//! An existing file is first renamed to `FILE.1`, and the lines that a command prints before the test do not count. Both are from an
-//! earlier run.
+//! The lines that a file has or a command prints before the test do not count, because they are from an earlier run.
 
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, SystemTime};
 
 use sim_core::words::grouped;
+use sim_text::whole_file::Created;
 
 use crate::Error;
 use crate::trial::process::{Process, in_shell, last_error};
@@ -27,6 +27,10 @@ pub(super) struct Listing {
     /// The files that grow, each with the number of its bytes that were read.
     tails: Vec<(PathBuf, u64)>,
     command: Option<Query>,
+    /// The content and the time of a file before the test, until the program changes that file.
+    untouched: Option<(Vec<u8>, Option<SystemTime>)>,
+    /// How often the list had each line before the test.
+    earlier: BTreeMap<String, usize>,
     /// The lines so far, each with the time at which it was read.
     pub(super) lines: Vec<(String, u64)>,
     bytes: u64,
@@ -42,13 +46,13 @@ struct Query {
     bootstrap: String,
     output: PathBuf,
     errors: PathBuf,
-    /// How often it has printed each line before the test.
-    earlier: BTreeMap<String, usize>,
+    /// Removes the output in the end, because it has the values of records.
+    _created: Created,
 }
 
 impl Listing {
-    /// Sets the lines of an earlier run aside. A command gets `bootstrap`.
-    pub(super) fn open(flag: &'static str, source: &ListSource, folder: &Path, bootstrap: &str) -> Result<Self, Error> {
+    /// Notes the lines of an earlier run. A command gets `bootstrap`.
+    pub(super) fn open(flag: &'static str, source: &ListSource, folder: &Path, bootstrap: &str) -> Self {
         let mut listing = Self {
             flag,
             ..Self::default()
@@ -56,32 +60,39 @@ impl Listing {
         match source {
             ListSource::StandardOutput => listing.tails.extend(Slot::ALL.map(|slot| (slot.output(folder), 0))),
             ListSource::File(path) => {
-                crate::set_aside(path).map_err(|why| Error(format!("cannot rename {}: {why}", path.display())))?;
-                listing.tails.push((path.clone(), 0));
+                let bytes = start_of(path, BYTES_MAX);
+                let text = String::from_utf8_lossy(&bytes);
+                listing
+                    .earlier
+                    .extend(text.lines().map(|line| (line.trim().to_owned(), 1)));
+                listing
+                    .tails
+                    .push((path.clone(), path.metadata().map_or(0, |file| file.len())));
+                listing.untouched = Some((bytes, modified(path)));
             }
             ListSource::Command(line) => {
+                let (output, mut created) = (folder.join("processed.txt"), Created::default());
+                created.file(output.clone());
                 listing.command = Some(Query {
                     line: line.clone(),
                     bootstrap: bootstrap.to_owned(),
-                    output: folder.join("processed.txt"),
+                    output,
                     errors: folder.join("processed-stderr.txt"),
-                    earlier: BTreeMap::new(),
+                    _created: created,
                 });
                 // A query may fail now, because the program has yet to create its table.
                 let _ = listing.query();
-                if let Some(query) = &mut listing.command {
-                    for (line, _) in listing.lines.drain(..) {
-                        *query.earlier.entry(line).or_default() += 1;
-                    }
+                for (line, _) in listing.lines.drain(..) {
+                    *listing.earlier.entry(line).or_default() += 1;
                 }
             }
         }
-        Ok(listing)
+        listing
     }
 
-    /// Returns the lines that its command has printed before the test.
+    /// Returns the lines that the list had before the test.
     pub(super) fn earlier_lines(&self) -> impl Iterator<Item = &String> {
-        self.command.iter().flat_map(|query| query.earlier.keys())
+        self.earlier.keys()
     }
 
     /// Reads the whole lines that the program has added to the files.
@@ -91,6 +102,12 @@ impl Listing {
             // The program may create the file later, and may empty it at each start.
             if path.metadata().is_ok_and(|file| file.len() < offset) {
                 (offset, self.emptied) = (0, Some(path.clone()));
+            }
+            // A program that replaces the file of an earlier run may have passed its length since the last look.
+            if let Some((before, _)) = self.untouched.take_if(|(_, time)| *time != modified(&path))
+                && start_of(&path, before.len() as u64) != before
+            {
+                offset = 0;
             }
             let bytes = self.read(&path, offset)?;
             let whole = bytes.iter().rposition(|byte| *byte == b'\n').map_or(0, |last| last + 1);
@@ -116,7 +133,7 @@ impl Listing {
         query
             .run()
             .map_err(|why| Error(format!("the command of {} {why}", self.flag)))?;
-        let (output, mut earlier) = (query.output.clone(), query.earlier.clone());
+        let (output, mut earlier) = (query.output.clone(), self.earlier.clone());
         let bytes = self.read(&output, 0)?;
         self.add(&bytes, 0)?;
         self.lines.retain(|(line, _)| {
@@ -166,6 +183,19 @@ impl Listing {
     }
 }
 
+/// Returns the first bytes of a plain file, and nothing if there is no such file.
+fn start_of(path: &Path, bytes_max: u64) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    if path.is_file() {
+        let _ = File::open(path).and_then(|file| file.take(bytes_max).read_to_end(&mut bytes));
+    }
+    bytes
+}
+
+fn modified(path: &Path) -> Option<SystemTime> {
+    path.metadata().ok()?.modified().ok()
+}
+
 impl Query {
     /// The error continues a sentence about the command.
     fn run(&self) -> Result<(), String> {
@@ -202,8 +232,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("rows.txt");
         std::fs::write(&path, "old\n").unwrap();
-        let mut listing = Listing::open("--processed", &ListSource::File(path.clone()), folder.path(), "").unwrap();
-        let mut file = File::create(&path).unwrap();
+        let mut listing = Listing::open("--processed", &ListSource::File(path.clone()), folder.path(), "");
+        let mut file = File::options().append(true).open(&path).unwrap();
         file.write_all("\u{feff}a\r\n\nb\nhal".as_bytes()).unwrap();
         listing.follow(0).unwrap();
         listing.skip_partial_lines();
@@ -211,12 +241,27 @@ mod tests {
         listing.follow(0).unwrap();
         assert_eq!((texts(&listing), &listing.emptied), (vec!["a", "b", "c"], &None));
 
+        assert!(std::fs::read_to_string(&path).unwrap().starts_with("old\n"));
+
         std::fs::write(&path, "d\n").unwrap();
         listing.follow(0).unwrap();
         assert_eq!(
             (texts(&listing), &listing.emptied),
             (vec!["a", "b", "c", "d"], &Some(path))
         );
+    }
+
+    #[test]
+    fn a_file_that_the_program_replaces_counts_from_its_start() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("rows.txt");
+        let mut old = File::create(&path).unwrap();
+        old.write_all(b"old\n").unwrap();
+        old.set_modified(SystemTime::UNIX_EPOCH).unwrap();
+        let mut listing = Listing::open("--processed", &ListSource::File(path.clone()), folder.path(), "");
+        std::fs::write(&path, "a\nb\nc\n").unwrap();
+        listing.follow(0).unwrap();
+        assert_eq!(texts(&listing), ["a", "b", "c"]);
     }
 
     #[test]
@@ -228,7 +273,7 @@ mod tests {
         let path = folder.path().join("table");
         std::fs::write(&path, "a\n").unwrap();
         let source = ListSource::Command(format!("cat '{}'", path.display()));
-        let mut listing = Listing::open("--processed", &source, folder.path(), "").unwrap();
+        let mut listing = Listing::open("--processed", &source, folder.path(), "");
         std::fs::write(&path, "a\nb\na").unwrap();
         listing.query().unwrap();
         assert_eq!(texts(&listing), ["b", "a"]);

@@ -31,7 +31,7 @@ mod strikes;
 mod unchecked;
 
 pub use faults::Fault;
-pub use junit::junit;
+pub use junit::{is_junit, junit};
 pub use outcome::{Outcome, Played, Unchecked};
 pub use run::run;
 pub use settings::{Input, ListSource, Trial, Values, create_topic, finding_kind, listeners};

@@ -3,10 +3,11 @@
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::judge::evidence::Evidence;
+use crate::judge::evidence::{Claims, Evidence};
 use crate::judge::judge_trial;
 use crate::judge::verdict::{Finding, Kind, Verdict};
 use crate::trial::faults::Fault;
+use crate::trial::settings::Trial;
 
 /// The time for which the program works without a fault, between two faults.
 pub(super) const CALM_MS: u64 = 800;
@@ -62,11 +63,13 @@ pub struct Outcome {
 impl Outcome {
     /// Judges a run on whole servers, which `servers/program/Evidence.java` has recorded, and returns the result for that JVM.
     #[doc(hidden)]
-    pub fn judge_recorded(run: &Value, allowed: &[Kind]) -> Result<Value, serde_json::Error> {
-        let (history, mut evidence, claims, of_trial): (Vec<_>, Evidence<'_>, _, _) = Deserialize::deserialize(run)?;
+    pub fn judge_recorded(run: &Value, trial: &Trial) -> Result<Value, serde_json::Error> {
+        let (history, mut evidence, mut claims, of_trial): (Vec<_>, Evidence<'_>, Claims, _) =
+            Deserialize::deserialize(run)?;
         evidence.history = &history;
+        claims.shows_values = trial.shows_values;
         let mut outcome = Self::default();
-        outcome.set_verdict(judge_trial(&evidence, &claims, &of_trial), allowed);
+        outcome.set_verdict(judge_trial(&evidence, &claims, &of_trial), &trial.allowed);
         let titles = Kind::ALL.map(|kind| (kind, kind.title()));
         Ok(json!({"verdict": outcome.verdict, "allowed": outcome.allowed, "titles": titles}))
     }

@@ -64,18 +64,17 @@ impl<'t> Runner<'t> {
             server.endpoints().addresses_of(HELPER_LISTENER)
         })?;
         let open = |flag, source: &Option<ListSource>| {
-            let listing = source
+            source
                 .as_ref()
-                .map(|source| Listing::open(flag, source, &trial.folder, &helper));
-            listing.transpose()
+                .map(|source| Listing::open(flag, source, &trial.folder, &helper))
         };
-        let processed = open("--processed", &trial.processed)?;
+        let processed = open("--processed", &trial.processed);
         Ok(Self {
             cluster,
             trial,
             program: Program::new(trial),
             feeder: Feeder::new(trial, processed.iter().flat_map(Listing::earlier_lines))?,
-            confirmed: open("--confirmed", &trial.confirmed)?,
+            confirmed: open("--confirmed", &trial.confirmed),
             processed,
             traffic: cluster.traffic()?,
             activity: Activity::default(),
@@ -214,6 +213,7 @@ impl<'t> Runner<'t> {
                 .filter(is_whole)
                 .map(|listing| listing.lines.clone()),
             running_since_ms: self.running_since_ms(),
+            shows_values: self.trial.shows_values,
         };
         let mut topics = self.inputs_without_flow();
         if topics.is_empty() {

@@ -30,6 +30,8 @@ pub struct Trial {
     pub processed: Option<ListSource>,
     /// Whether `processed` must list each input only once.
     pub is_once: bool,
+    /// Whether findings show the beginning of the value of each record.
+    pub shows_values: bool,
     pub inputs: Vec<Input>,
     /// The findings that the user accepts.
     pub allowed: Vec<Kind>,

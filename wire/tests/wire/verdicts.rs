@@ -127,7 +127,17 @@ fn the_verdict_names_a_retry_after_a_lost_response_and_a_loss_with_acks_1() {
         .run(".reset kafka1 kafka2\n.reset kafka1 kafka3\ndocker kill kafka1\n.wait until orders-0 has another leader")
         .unwrap();
 
-        let findings = cluster.verdict(&Claims::default()).unwrap().findings;
+        let unasked = format!("{:?}", cluster.verdict(&Claims::default()).unwrap());
+        assert!(
+            unasked.contains("(orders-0@2)") && !unasked.contains("gone"),
+            "{unasked}"
+        );
+
+        let claims = Claims {
+            shows_values: true,
+            ..Claims::default()
+        };
+        let findings = cluster.verdict(&claims).unwrap().findings;
         let named: Vec<_> = findings
             .iter()
             .map(|one| (one.kind, one.subject.as_str(), one.records[0].as_str()))

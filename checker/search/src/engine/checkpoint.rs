@@ -12,6 +12,7 @@ use std::time::{Duration, Instant};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use sim_core::Digest;
+use sim_text::whole_file::{self, WriteError};
 
 /// The first bytes of the checkpoints of all builds.
 const FAMILY: &[u8] = b"sim.checkpoint/";
@@ -71,7 +72,7 @@ impl Checkpointing {
 
     /// Returns the path of the checkpoint before the newest one. Only searches of several processes have it.
     pub(super) fn before(&self) -> PathBuf {
-        self.path.with_extension("before")
+        self.path.with_extension("checkpoint.before")
     }
 
     /// Keeps the last checkpoint until the next but one, because a process may end before it has written its next one.
@@ -132,25 +133,22 @@ impl Schedule {
 
 /// Writes a checkpoint. The file changes only after the new one is complete.
 pub(super) fn write(path: &Path, content: impl FnOnce(&mut Writer) -> io::Result<()>) -> io::Result<()> {
-    let new = path.with_extension("tmp");
-    let written = (|| {
-        let mut file = File::create(&new)?;
+    let is_checkpoint = |earlier: &str| earlier.as_bytes().starts_with(FAMILY);
+    let written = whole_file::write_with(path, is_checkpoint, |file| {
         file.write_all(MAGIC)?;
         file.write_all(&build())?;
         let mut writer = Writer {
-            file,
+            file: file.try_clone()?,
             frame: Vec::with_capacity(FRAME),
             sum: 0,
         };
         content(&mut writer)?;
-        writer.end()?.sync_all()?;
-        fs::rename(&new, path)
-    })();
-    if written.is_err() {
-        // An incomplete file takes space on a disk that may be full.
-        drop(fs::remove_file(&new));
-    }
-    written
+        writer.end()?.sync_all()
+    });
+    written.map_err(|error| match error {
+        WriteError::File(_, why) => why,
+        other => io::Error::other(other),
+    })
 }
 
 /// Reads a checkpoint of this build.

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use indexmap::IndexMap;
-use rustc_hash::FxBuildHasher;
+use rustc_hash::{FxBuildHasher, FxHashSet};
 
 use crate::system::{Findings, Step, Steps, System};
 
@@ -48,7 +48,8 @@ impl Drawing {
     pub fn of<S: System>(system: &S, max_nodes: usize) -> Drawing {
         let mut drawing = Drawing::default();
         let mut known: IndexMap<S::State, usize, FxBuildHasher> = IndexMap::default();
-        let mut left_out: IndexMap<S::State, (), FxBuildHasher> = IndexMap::default();
+        // These states are only counted, and there can be hundreds for each state of the drawing.
+        let mut left_out = FxHashSet::default();
         for state in system.initial() {
             known.insert(state, 0);
         }
@@ -69,7 +70,7 @@ impl Drawing {
                     Some(to) => to,
                     None if known.len() < max_nodes => known.insert_full(state, depth + 1).0,
                     None => {
-                        left_out.insert(state, ());
+                        left_out.insert(system.fingerprint(&state));
                         continue;
                     }
                 };

@@ -8,6 +8,7 @@ use std::{fs, io};
 use scenarios::ask::Question;
 use sim_search::engine::{Checkpointing, SearchReport, SearchVerdict, Stopped};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::whole_file::Created;
 
 use crate::args::Check;
 use crate::commands::Call;
@@ -27,8 +28,9 @@ pub fn checkpoint(
         return Ok(None);
     };
     let path = PathBuf::from(folder).join(format!("{name}.checkpoint"));
-    fs::create_dir_all(folder).map_err(|error| CallError::io(format!("{folder}: {error}")))?;
-    let lock = Lock::of(&path)?;
+    let mut created = Created::default();
+    created.folder(Path::new(folder))?;
+    let lock = Lock::of(&path, created)?;
     if path.exists() && !args.resume {
         let text = format!("{} contains an unfinished search", path.display());
         let refusal = CallError::usage(text);
@@ -71,14 +73,14 @@ pub fn finish<A>(call: &mut Call<'_>, question: &Question, report: &SearchReport
 
 /// Lock of a checkpoint, so that only one search uses it.
 pub struct Lock {
-    /// A separate file, because each write replaces the checkpoint.
-    path: PathBuf,
+    /// The locked file, and the folder if it is new and stays empty. That file is not the checkpoint, which each write replaces.
+    _created: Created,
     _file: File,
 }
 
 impl Lock {
-    fn of(checkpoint: &Path) -> Result<Lock, CallError> {
-        let path = checkpoint.with_extension("lock");
+    fn of(checkpoint: &Path, mut created: Created) -> Result<Lock, CallError> {
+        let path = checkpoint.with_extension("checkpoint.lock");
         loop {
             let mut options = File::options();
             let file = options.create(true).truncate(false).write(true).open(&path);
@@ -89,7 +91,11 @@ impl Lock {
             }
             // The previous search has removed this file after it was opened, so a new one is needed.
             if path.exists() {
-                return Ok(Lock { path, _file: file });
+                created.file(path);
+                return Ok(Lock {
+                    _created: created,
+                    _file: file,
+                });
             }
         }
     }
@@ -106,13 +112,6 @@ fn is_locked(file: &File) -> bool {
 #[cfg(not(unix))]
 fn is_locked(_file: &File) -> bool {
     false
-}
-
-impl Drop for Lock {
-    fn drop(&mut self) {
-        // A remaining lock file does no harm, because its lock is free.
-        drop(fs::remove_file(&self.path));
-    }
 }
 
 /// Resumes from the checkpoint. If another build wrote it, renames the checkpoint and starts a new search.

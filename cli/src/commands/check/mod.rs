@@ -178,6 +178,9 @@ fn apply_flags(call: &mut Call<'_>, args: &Check) -> Result<(), CallError> {
     call.settings.flag("out", args.out.clone());
     call.settings.flag("jobs", args.jobs);
     call.settings.reduce_by(&args.reduce);
+    if let Some(path) = &args.save_graph {
+        sim_text::whole_file::check(path.as_ref(), state_graph::is_graph)?;
+    }
     call.check_folder()
 }
 

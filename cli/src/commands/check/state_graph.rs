@@ -7,16 +7,23 @@ use scenarios::ask::{Host, Progress, Question};
 use sim_core::words::grouped;
 use sim_formats::build::ClusterSetup;
 use sim_search::interned::TooLarge;
+use sim_search::search::drawing::Drawing;
+use sim_text::whole_file;
 
 use crate::args::Check;
 use crate::commands::Call;
 use crate::exit::CallError;
 use crate::report::object;
-use crate::saving;
 use crate::search_host::SearchHost;
 
 /// Maximum states of a saved graph.
 const STATES_WRITTEN: usize = 1_000_000;
+
+/// Returns true for a graph that `sim` has written.
+pub fn is_graph(text: &str) -> bool {
+    let empty = Drawing::default().to_dot();
+    text.starts_with(empty.trim_end_matches("}\n")) || text.starts_with(r#"{"schema":"sim.graph/"#)
+}
 
 /// Writes all states and steps to the file of `--save-graph`.
 pub fn save_if_asked(
@@ -48,7 +55,8 @@ pub fn save_if_asked(
     } else {
         object(&drawing, None).to_string() + "\n"
     };
-    if call.out.files.named(saving::write_new(path, &text)).is_some() {
+    let written = whole_file::write(Path::new(path), text, is_graph);
+    if call.out.files.named(written).is_some() {
         let (states, steps) = (grouped(graph.states()), grouped(graph.steps()));
         call.out
             .note(format_args!("{states} states and {steps} steps are in {path}"));

@@ -1,5 +1,6 @@
 //! `--workers` and `--process`: the processes that share a search.
 
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use sim_search::engine::Processes;
@@ -32,6 +33,14 @@ pub fn processes(args: &Check, search: String) -> Result<Option<Processes>, Call
         )));
     }
     let addresses = addresses(file, &input::text(file, Kind::Io, BYTES_MAX)?)?;
+    if let Some(outside) = addresses.iter().find(|address| !is_loopback(address))
+        && args.password_file.is_none()
+    {
+        let refusal = CallError::usage(format!(
+            "{file} has {outside}, which is no loopback address, so the search needs --password-file"
+        ));
+        return Err(refusal.help("give all processes the same file: `openssl rand -hex 16 > password.txt`"));
+    }
     if own >= addresses.len() {
         let last = addresses.len() - 1;
         let refusal = CallError::usage(format!("{file} has no process {own}: the last one is {last}"));
@@ -46,6 +55,14 @@ pub fn processes(args: &Check, search: String) -> Result<Option<Processes>, Call
         silence_max: SILENCE_MAX,
         shared_min: SHARED_MIN,
     }))
+}
+
+/// Returns true if only the processes of this machine can reach an address. Any name but `localhost` may lead elsewhere.
+fn is_loopback(address: &str) -> bool {
+    let is_local = address
+        .parse::<SocketAddr>()
+        .is_ok_and(|address| address.ip().is_loopback());
+    is_local || address.rsplit_once(':').is_some_and(|(host, _)| host == "localhost")
 }
 
 /// Reads a password, without the white space around it.
@@ -63,7 +80,8 @@ fn addresses(file: &str, text: &str) -> Result<Vec<String>, CallError> {
     for (line, number) in lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#')) {
         let port = line.rsplit_once(':').and_then(|(_, port)| port.parse::<u16>().ok());
         if port.is_none_or(|port| port == 0) {
-            let refusal = CallError::usage(format!("{file}, line {number}: `{line}` is no address"));
+            // The line is not quoted, because the user may have given the file of the password here.
+            let refusal = CallError::usage(format!("{file}, line {number}: this is no address"));
             return Err(refusal.help("write host and port, such as 10.0.0.2:7000"));
         }
         if addresses.iter().any(|known| known == line) {
@@ -96,6 +114,24 @@ mod tests {
     }
 
     #[test]
+    fn only_loopback_addresses_need_no_password() {
+        assert!(
+            ["127.0.0.1:1", "127.0.0.2:1", "[::1]:1", "localhost:1"]
+                .into_iter()
+                .all(is_loopback)
+        );
+        let others = [
+            "0.0.0.0:1",
+            "10.0.0.2:1",
+            "[::]:1",
+            "a:1",
+            "localhost.example:1",
+            "127.0.0.1.example:1",
+        ];
+        assert!(!others.into_iter().any(is_loopback));
+    }
+
+    #[test]
     fn a_file_has_an_address_in_each_line() {
         check("a:7000\nb:7000\n", Ok(&["a:7000", "b:7000"]));
         check(
@@ -103,9 +139,9 @@ mod tests {
             Ok(&["[::1]:1", "10.0.0.2:2"]),
         );
         check("a:1\na:1\n", Err("hosts, line 2: a:1 is listed twice"));
-        check("a\nb:1\n", Err("hosts, line 1: `a` is no address"));
-        check("a:0\nb:1\n", Err("hosts, line 1: `a:0` is no address"));
-        check("a:99999\nb:1\n", Err("hosts, line 1: `a:99999` is no address"));
+        check("a\nb:1\n", Err("hosts, line 1: this is no address"));
+        check("a:0\nb:1\n", Err("hosts, line 1: this is no address"));
+        check("a:99999\nb:1\n", Err("hosts, line 1: this is no address"));
         check("a:1\n", Err("hosts has too few addresses: a shared search needs two"));
         check("", Err("hosts has too few addresses: a shared search needs two"));
         let many: String = (1..=17).map(|port| format!("a:{port}\n")).collect();

@@ -128,8 +128,9 @@ impl Report for LabList {
 /// Begins a lab, and plays it for the first time.
 fn new(call: &mut Call<'_>, folder: &str) -> CommandResult {
     call.text_only("sim lab new")?;
-    begin(folder).map_err(|error| CallError::io(format!("cannot create {folder}: {error}")))?;
-    find_lab(folder)?.write_tables().map_err(lab_error)?;
+    let created = begin(folder)?;
+    LabFiles::read(folder)?.write_tables().map_err(lab_error)?;
+    created.keep();
     writeln!(
         call.out,
         "{folder} has lab.ron, scenario.ron and tables.txt. Change the first two."

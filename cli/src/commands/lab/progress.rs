@@ -47,7 +47,6 @@ pub fn store(lab: u16, done: usize, of: usize) {
         .collect();
     if let Some(file) = file() {
         // A lab works without a stored progress, too.
-        let _ = file.parent().map(fs::create_dir_all);
-        let _ = whole_file::write(&file, text);
+        let _ = whole_file::write_all(&[(file, text)], |_| true);
     }
 }

@@ -12,6 +12,7 @@ use sim_core::words::counted;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_text::input::diagnostic::Kind;
 use sim_text::input::quote::quoted;
+use sim_text::whole_file;
 
 use super::files::check_name;
 use crate::args::New;
@@ -19,7 +20,6 @@ use crate::call::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::process::output::Output;
 use crate::report::Report;
-use crate::saving::{make_folder, write_new};
 use crate::{input, loaded, steps, traces, trials};
 
 const FILES: [&str; 4] = ["bug.ron", "scenario.ron", "story.md", "regression.trace.ron"];
@@ -43,21 +43,26 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
     let known = trials::catalogue(has_budgets.then_some(catalogue))?;
     let tries = call.settings.number("max-tries");
     let made = draft(&args.name, &opened.trace, &known.budgets, &given, tries)?;
-    write(&folder, &made)?;
     let mut files = FILES.to_vec();
+    let mut texts = vec![
+        made.card.clone(),
+        made.scenario.clone(),
+        made.story.clone(),
+        made.regression.to_text(),
+    ];
     if let Some(steps) = steps::of_file(from)? {
         let played = steps::play(&steps, &steps.scenario, &call.settings)?;
-        write_new(
-            &format!("{folder}/story.steps"),
-            &input::text(from, Kind::Trace, traces::BYTES_MAX)?,
-        )?;
-        let trace = stored_trace(&args.name, &steps, played);
-        write_new(&format!("{folder}/story.trace.ron"), &trace.to_text())?;
         files.extend(["story.steps", "story.trace.ron"]);
+        texts.push(input::text(from, Kind::Trace, traces::BYTES_MAX)?);
+        texts.push(stored_trace(&args.name, &steps, played).to_text());
     }
+
+    let paths = files.iter().map(|file| Path::new(&folder).join(file));
+    let mut written = Vec::from_iter(paths.zip(texts));
     if !has_budgets {
-        write_new(&budgets, BUDGETS)?;
+        written.push((budgets.as_str().into(), BUDGETS.to_owned()));
     }
+    whole_file::write_all(&written, whole_file::nothing)?;
     let budgets = (!has_budgets).then_some(budgets);
     call.answer(
         &NewBug {
@@ -129,12 +134,4 @@ fn draft_input(args: &New) -> Result<DraftInput, CallError> {
         layer: args.layer.as_deref().map(trials::layer).transpose()?,
         safeguard: safeguard.collect::<Result<_, CallError>>()?,
     })
-}
-
-fn write(folder: &str, made: &Draft) -> Result<(), CallError> {
-    make_folder(folder)?;
-    for (file, text) in FILES.into_iter().zip([&made.card, &made.scenario, &made.story]) {
-        write_new(&format!("{folder}/{file}"), text)?;
-    }
-    write_new(&format!("{folder}/regression.trace.ron"), &made.regression.to_text())
 }

@@ -8,6 +8,7 @@ use sim_formats::scenario::load::to_ron;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::quote::quoted;
 use sim_text::renamed::current_name;
+use sim_text::whole_file;
 
 use super::files::check_name;
 use crate::args::New;
@@ -16,7 +17,6 @@ use crate::commands::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::process::output::Output;
 use crate::report::{Report, sparse};
-use crate::saving::{has_folder, write_new};
 use crate::{input, overrides};
 
 pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
@@ -32,10 +32,10 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
         Some(folder) => format!("{folder}/{}.ron", args.name),
         None => format!("{}.ron", args.name),
     };
-    has_folder(&path)?;
     if std::path::Path::new(&path).exists() {
         return Err(CallError::io(format!("{path} is there already")).help("choose another name"));
     }
+    whole_file::check(path.as_ref(), whole_file::nothing)?;
     let mut files = input::empty_files(&call.settings);
     for file in &args.from {
         add(&mut files, file)?;
@@ -58,7 +58,11 @@ pub fn run(call: &mut Call<'_>, args: &New) -> CommandResult {
         call.out,
     )?;
     check(&scenario, &args.from.join(", "), "no scenario was written")?;
-    write_new(&path, &with_current_names(&to_ron(&scenario)))?;
+    whole_file::write(
+        path.as_ref(),
+        with_current_names(&to_ron(&scenario)),
+        whole_file::nothing,
+    )?;
     call.answer(&NewScenario { path, imported }, Exit::Expected)
 }
 

@@ -15,8 +15,8 @@ use sim_core::words::grouped;
 
 use super::Call;
 use crate::exit::{CallError, CommandResult};
-use crate::pages::{can_write, first_lesson, first_session, has_own_cluster, language};
-use crate::{labs, saving, shell};
+use crate::pages::{can_write, first_lesson, first_session, has_own_cluster, language, write_page};
+use crate::{labs, shell};
 
 /// Writes the page.
 pub fn run(call: &mut Call<'_>, args: &crate::args::Page) -> CommandResult {
@@ -49,7 +49,7 @@ pub fn run(call: &mut Call<'_>, args: &crate::args::Page) -> CommandResult {
     };
     let html = page.html();
     let kilobytes = grouped(html.len() as u64 / 1_000);
-    saving::replace(&args.out, html)?;
+    write_page(&args.out, &html)?;
     writeln!(call.out, "{}   {kilobytes} kB", args.out);
     call.out.hint("open the file in a browser, or put it on any web server");
     Ok(Exit::Expected)

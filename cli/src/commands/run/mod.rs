@@ -20,7 +20,8 @@ use sim_formats::scenario::schema::{Expectation, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::numbers::seconds;
 use sim_text::input::quote::quoted;
-use sim_tools::tools::pasted::{Table as Stored, differences, has_table};
+use sim_text::whole_file;
+use sim_tools::tools::pasted::{Table as Stored, differences};
 
 use super::Call;
 use crate::answers::history::History;
@@ -32,7 +33,7 @@ use crate::file_kind::{self, File};
 use crate::process::crash;
 use crate::process::output::{Format, Output};
 use crate::report::{Report, each, sparse};
-use crate::{input, on_kafka, overrides, pasted, saving, shell, trace_position, traces};
+use crate::{input, on_kafka, overrides, pasted, shell, trace_position, traces};
 
 /// Plays a scenario.
 pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
@@ -66,7 +67,9 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         call.text_flag("--watch");
     }
     let stored = args.expect_file.as_deref().map(read_expected_table).transpose()?;
-    args.write_expected.as_deref().map_or(Ok(()), can_store)?;
+    args.write_expected
+        .as_deref()
+        .map_or(Ok(()), |file| can_store(file, &args.scenario))?;
     args.save.as_deref().map_or(Ok(()), traces::can_save_as)?;
     crash::working_on(format!(
         "{}, release {}, seed {}",
@@ -92,7 +95,8 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         Exit::Unexpected
     };
     if let Some(file) = &args.write_expected {
-        call.out.files.named(saving::replace(file, played.tables(&show)));
+        let written = whole_file::write(Path::new(file), played.tables(&show), file_kind::has_only_tables);
+        call.out.files.named(written);
     }
     let saved = args.save.as_deref().and_then(|file| {
         let trace = call.out.files.named(played.trace().map_err(CallError::from))?;
@@ -188,18 +192,13 @@ fn history(played: &Played) -> Result<History, CallError> {
     Ok(History::of(&replayed_trace, replayed_trace.last()).beside(&played.irregularities))
 }
 
-/// Refuses to write tables over a file that holds something else.
-fn can_store(file: &str) -> Result<(), CallError> {
-    saving::has_folder(file)?;
-    if !Path::new(file).exists() {
-        return Ok(());
+/// Refuses to write tables over a file that holds anything else, or over the table that describes the cluster of this run.
+fn can_store(file: &str, scenario: &str) -> Result<(), CallError> {
+    let path = Path::new(file);
+    if path.is_file() && path.canonicalize().ok() == Path::new(scenario).canonicalize().ok() {
+        return Err(CallError::io(format!("{file} is the input of this run")).help("choose another name"));
     }
-    let there = input::text(file, Kind::Io, input::TABLE_BYTES_MAX)?;
-    match File::of(&there) {
-        Some(File::Table | File::Quorum) => Ok(()),
-        None if there.trim().is_empty() || has_table(&there) => Ok(()),
-        _ => Err(CallError::io(format!("{file} already exists and is not a table")).help("choose another name")),
-    }
+    Ok(whole_file::check(path, file_kind::has_only_tables)?)
 }
 
 /// A play with its tables.

@@ -18,6 +18,7 @@ use crate::args::{ReduceQuorum, Spec};
 use crate::commands::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
+use crate::process::memory::MemoryLimit;
 use crate::process::progress::Progress;
 
 /// Maximum number of members. Leaves room for three observers next to five voters.
@@ -61,9 +62,11 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
         }
     }
     call.out.note(format_args!("searching {}", args.variant));
+    let memory = MemoryLimit::new(call.settings.memory());
     let search = BfsOptions {
         threads: call.settings.jobs(),
         max_states: Some(bounds.max_states),
+        max_memory: Some(memory.of_search()),
         ..BfsOptions::default()
     };
     let mut progress = Progress::new(call.settings.verbosity);

@@ -195,7 +195,8 @@ pub(super) fn verdict(out: &mut Output, report: &SearchReport<Step>) {
         SearchVerdict::Inconclusive(stopped) => {
             let why = match stopped {
                 Stopped::MaxStates => " (--max-states)",
-                Stopped::MaxDepth | Stopped::MaxMemory | Stopped::Interrupted => "",
+                Stopped::MaxMemory => " (--max-mem)",
+                Stopped::MaxDepth | Stopped::Interrupted => "",
             };
             let deepest = report.complete_to.map_or("none".to_owned(), |depth| depth.to_string());
             let states = grouped(report.states);

@@ -36,6 +36,7 @@ pub(super) fn trial(args: &Test) -> Result<Trial, CallError> {
         confirmed,
         processed,
         is_once: args.once,
+        shows_values: args.show_values,
         inputs: args.input.iter().map(|given| input(given)).collect::<Result<_, _>>()?,
         allowed: args.allow.iter().map(kind).collect::<Result<_, _>>()?,
         ..Trial::default()

@@ -4,11 +4,12 @@ mod flags;
 mod report;
 mod servers;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use scenarios::diagnosis::answer::Exit;
 use sim_formats::scenario::config_value::ConfigValue;
-use wire::trial::{Trial, create_topic, listeners};
+use sim_text::whole_file::{self, Created, WriteError};
+use wire::trial::{Trial, create_topic, is_junit, listeners};
 use wire::{Cluster, Options};
 
 use super::Call;
@@ -16,7 +17,7 @@ use crate::args::Test;
 use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::report::Report;
-use crate::{saving, shell};
+use crate::shell;
 use report::TestReport;
 
 /// Runs the trial. Ends with 1 after a finding, and with 3 if the evidence does not suffice.
@@ -32,9 +33,10 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
     let mut trial = flags::trial(args)?;
     // A path that cannot be written must not cost a whole run.
     if let Some(path) = &args.junit {
-        let folder = Path::new(path).parent().unwrap_or(Path::new(""));
-        std::fs::create_dir_all(folder).map_err(|why| saving::unwritten(path, &why))?;
-        saving::check_file(path)?;
+        match whole_file::check(Path::new(path), is_junit) {
+            Err(WriteError::NoFolder(file)) => whole_file::check_folder(file.parent().unwrap_or(&file))?,
+            checked => checked?,
+        }
     }
     if let Some(kafka) = &args.kafka {
         let result = servers::run(call, args, kafka, &scenario, &trial);
@@ -43,7 +45,9 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
         }
         return result.and_then(|report| answer(call, args, &report, &report.junit));
     }
-    trial.folder = new_folder(call.settings.out())?;
+    // A run cannot be made again, so each one gets a new folder.
+    let mut created = Created::default();
+    trial.folder = created.numbered_folder(Path::new(call.settings.out()), "test")?;
     let session = trial.folder.join("run.session");
     let options = Options {
         scenario,
@@ -55,10 +59,15 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
     };
     let cluster = Cluster::start_with(options).map_err(|why| CallError::io(why.0))?;
     set_up(&cluster, args, &trial)?;
+    let mut has_begun = false;
     let outcome = wire::trial::run(&cluster, &trial, &interrupt::is_requested, |fault| {
+        has_begun = true;
         call.out.hint(format_args!("playing {}", fault.name()))
     });
     cluster.stop();
+    if outcome.is_ok() || has_begun {
+        created.keep();
+    }
     let report = TestReport {
         outcome: outcome.map_err(|why| CallError::io(why.0))?,
         folder: trial.folder,
@@ -75,7 +84,9 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
 /// Saves the file of `--junit`, and prints the report.
 fn answer(call: &mut Call<'_>, args: &Test, report: &impl Report, junit: &str) -> CommandResult {
     if let Some(path) = &args.junit {
-        call.out.files.named(saving::replace(path, junit));
+        call.out
+            .files
+            .named(whole_file::write_all(&[(path.into(), junit)], is_junit));
     }
     let verdict = report.verdict().expect("each test has a verdict");
     let exit = verdict.exit().unless_interrupted(interrupt::is_requested());
@@ -92,17 +103,4 @@ fn set_up(cluster: &Cluster, args: &Test, trial: &Trial) -> Result<(), CallError
     let of_flows = trial.flows.iter().map(|flow| &flow.input);
     let mut topics = of_flows.chain(trial.inputs.iter().map(|input| &input.topic));
     topics.try_for_each(|topic| create_topic(cluster, topic).map_err(|why| CallError::usage(why.0)))
-}
-
-/// Creates the first free folder of `test-1`, `test-2` and so on, because a run cannot be made again.
-fn new_folder(out: &str) -> Result<PathBuf, CallError> {
-    saving::make_folder(out)?;
-    let mut folders = (1..).map(|number: u32| Path::new(out).join(format!("test-{number}")));
-    let created = folders.find_map(|folder| match std::fs::create_dir(&folder) {
-        Err(why) if why.kind() == std::io::ErrorKind::AlreadyExists => None,
-        result => Some(result.map(|()| folder)),
-    });
-    created
-        .expect("a folder has fewer entries than there are numbers")
-        .map_err(|why| saving::unwritten(&format!("into the folder {out}"), &why))
 }

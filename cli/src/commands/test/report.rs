@@ -199,7 +199,7 @@ fn length(time_ms: u64) -> String {
 
 /// Returns the command line of this call with only one fault.
 fn repeat_command(fault: Option<Fault>) -> String {
-    let typed: Vec<String> = std::env::args().skip(1).collect();
+    let typed = sim_text::secrets::masked_arguments(std::env::args().skip(1));
     let (flags, program) = typed.split_at(typed.iter().position(|word| word == "--").unwrap_or(typed.len()));
     let is_fault = |at: usize| flags[at].starts_with("--fault") || at > 0 && flags[at - 1] == "--fault";
     let kept = (0..flags.len())

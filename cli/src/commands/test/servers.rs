@@ -35,9 +35,9 @@ pub(super) fn run(
     let folder = std::env::current_dir().map_err(|why| CallError::io(format!("the current folder is gone: {why}")))?;
     let order = json!({
         "trial": trial, "seed": args.seed as i64, "runs": args.runs, "folder": folder.to_string_lossy(),
-        "out": call.settings.out(), "typed": Vec::from_iter(std::env::args().skip(1)),
+        "out": call.settings.out(), "typed": sim_text::secrets::masked_arguments(std::env::args().skip(1)),
     });
-    let judge = |run: &Value| Outcome::judge_recorded(run, &trial.allowed).expect("the JVM has the same fields");
+    let judge = |run: &Value| Outcome::judge_recorded(run, trial).expect("the JVM has the same fields");
     let servers = crate::servers::start(call, &kafka, None)?;
     let result = servers.test_program(&setup, order, judge, |line| call.out.hint(line))?;
     // The JVM writes the log itself. It has one as soon as the program has run, and then also lists the faults.

@@ -77,8 +77,7 @@ pub fn controller_timeout(release: KafkaRelease, call: &ToolCall, asked: BrokerI
             return failed(release, &Failure::TimedOut(timeout));
         }
         Tool::Configs(_) => {
-            let arguments = call.words.args.join(" ");
-            let error = format!("Error while executing config command with args '{arguments}'");
+            let error = crate::tools::configs::failure_line(&call.words.args.join(" "));
             (None, vec![error, "java.util.concurrent.TimeoutException".to_owned()])
         }
         Tool::LeaderElection(_) => (

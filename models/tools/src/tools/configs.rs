@@ -85,10 +85,16 @@ fn refusal_lines(refusal: &ConfigRefusal) -> Vec<String> {
     }
 }
 
+/// Returns the first line of a failure. It repeats the arguments, but unlike in Kafka without their passwords.
+pub(crate) fn failure_line(arguments: &str) -> String {
+    let arguments = sim_text::secrets::masked(arguments);
+    format!("Error while executing config command with args '{arguments}'")
+}
+
 fn exception(class: &str, message: &str, arguments: &str) -> Vec<String> {
     let error = format!("org.apache.kafka.common.errors.{class}: {message}");
     vec![
-        format!("Error while executing config command with args '{arguments}'"),
+        failure_line(arguments),
         format!("java.util.concurrent.ExecutionException: {error}"),
         format!("Caused by: {error}"),
     ]
@@ -101,7 +107,7 @@ pub fn unknown_broker(edition: KafkaRelease, id: BrokerId, arguments: &str) -> T
         return ToolOutput::success(vec![line]);
     }
     let lines = vec![
-        format!("Error while executing config command with args '{arguments}'"),
+        failure_line(arguments),
         "java.util.concurrent.TimeoutException".to_owned(),
     ];
     ToolOutput::failure(vec![format!("Dynamic configs for broker {id} are:")], lines)

@@ -3,7 +3,8 @@
 use std::path::Path;
 
 use serde::Serialize;
-use sim_text::input::diagnostic::{Diagnostic, Kind};
+use sim_text::input::diagnostic::Diagnostic;
+use sim_text::input::outline::outer_fields;
 use sim_text::whole_file;
 
 use super::{TraceFile, TraceStep};
@@ -46,36 +47,18 @@ impl TraceFile {
         out
     }
 
-    /// Writes a temporary file beside the target and renames it, so that a file with this name is always complete.
+    /// Returns true if a text has the fields of a trace. It may still be damaged.
+    pub fn is_one(text: &str) -> bool {
+        let fields = outer_fields(text);
+        ["format", "scenario", "steps"].iter().all(|name| fields.contains(name))
+    }
+
+    /// Writes the trace to a file, which may replace only an earlier trace.
     ///
     /// # Errors
     /// Returns the reason if the file cannot be written.
     pub fn save(&self, path: &Path) -> Result<(), Box<Diagnostic>> {
-        write_whole(path, &self.to_text())
-    }
-}
-
-/// Writes a temporary file beside the target and renames it, so that a file with this name is always complete.
-///
-/// # Errors
-/// Returns the reason if the file cannot be written.
-pub fn write_whole(path: &Path, text: &str) -> Result<(), Box<Diagnostic>> {
-    whole_file::write(path, text).map_err(|why| {
-        let sentence = format!("cannot write {}: {}", path.display(), reason(&why));
-        Box::new(Diagnostic::error(Kind::Io, sentence).help("create the folder, or choose another place"))
-    })
-}
-
-/// Returns the reason in words that are the same on every operating system.
-fn reason(why: &std::io::Error) -> &'static str {
-    match why.kind() {
-        std::io::ErrorKind::NotFound => "the folder does not exist",
-        std::io::ErrorKind::PermissionDenied => "permission denied",
-        std::io::ErrorKind::IsADirectory => "it is a folder",
-        std::io::ErrorKind::NotADirectory => "a part of the path is no folder",
-        std::io::ErrorKind::StorageFull | std::io::ErrorKind::QuotaExceeded => "the disk is full",
-        std::io::ErrorKind::FileTooLarge => "the system allows no file of this size",
-        _ => "the system reports an error",
+        whole_file::write(path, self.to_text(), Self::is_one).map_err(|error| Box::new(error.into()))
     }
 }
 

@@ -91,7 +91,7 @@ impl EnteredCommand {
         &self.shown
     }
 
-    /// Returns its lines with prompts, for a transcript. Comments and empty lines have none.
+    /// Returns its lines with prompts, and without passwords, for a transcript. Comments and empty lines have none.
     pub fn with_prompts(&self) -> String {
         let mut text = String::new();
         for (at, line) in self.lines.iter().enumerate() {
@@ -103,7 +103,7 @@ impl EnteredCommand {
             text.push_str(line);
             text.push('\n');
         }
-        text
+        sim_text::secrets::masked(&text)
     }
 
     /// Returns true for a comment or an empty line.

@@ -5,6 +5,7 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::input::text::Text;
+use crate::secrets;
 
 /// The kind of input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -185,9 +186,11 @@ impl Diagnostic {
         self
     }
 
-    /// Adds a line of the input below those that are shown already.
+    /// Adds a line of the input below those that are shown already, unless the line may have a secret.
     pub fn show(mut self, line: SourceLine) -> Diagnostic {
-        self.source.push(line);
+        if !secrets::is_mentioned(&line.text) {
+            self.source.push(line);
+        }
         self
     }
 
@@ -218,7 +221,7 @@ impl Diagnostic {
             line: self.place.map(|place| place.line),
             column: self.place.map(|place| place.column),
             path: self.path.clone(),
-            message: self.message.to_string(),
+            message: secrets::masked(&self.message.to_string()),
             help: self.help.as_ref().map(Text::to_string),
             notes: self.notes.iter().map(Text::to_string).collect(),
         }
@@ -248,16 +251,19 @@ pub struct JsonDiagnostic {
     pub notes: Vec<String>,
 }
 
-/// Describes an I/O error in words that are the same on every system.
-pub fn reason(why: &std::io::Error) -> &'static str {
-    match why.kind() {
+/// Describes an I/O error. The common ones have the same words on every system, and the others have the words of the system.
+pub fn reason(why: &std::io::Error) -> String {
+    let words = match why.kind() {
         std::io::ErrorKind::NotFound => "there is no such file",
         std::io::ErrorKind::PermissionDenied => "permission denied",
         std::io::ErrorKind::IsADirectory => "it is a folder",
         std::io::ErrorKind::NotADirectory => "a part of the path is not a folder",
         std::io::ErrorKind::AlreadyExists => "a file with this name already exists",
+        std::io::ErrorKind::DirectoryNotEmpty => "it is not empty",
         std::io::ErrorKind::StorageFull | std::io::ErrorKind::QuotaExceeded => "the disk is full",
+        std::io::ErrorKind::ReadOnlyFilesystem => "the disk is read-only",
         std::io::ErrorKind::FileTooLarge => "the system allows no file of this size",
-        _ => "the system reports an error",
-    }
+        _ => return why.to_string(),
+    };
+    words.to_owned()
 }

@@ -4,17 +4,7 @@ use std::rc::Rc;
 
 use crate::input::diagnostic::{Diagnostic, Kind, MarkStyle, Place};
 use crate::input::source::Source;
-
-/// Words in the names of settings and variables whose values are secret.
-const SECRETS: [&str; 7] = [
-    "password",
-    "secret",
-    "jaas",
-    "token",
-    "credential",
-    "keystore.key",
-    "keystore_key",
-];
+use crate::secrets;
 
 /// A file that is being read.
 #[derive(Debug)]
@@ -32,20 +22,25 @@ impl Document {
         })
     }
 
-    /// Returns an error at a place, with its line unless that may have a secret.
+    /// Returns an error at a place. In a file with secrets it quotes nothing, because any line can continue a secret value.
     pub fn refuse(&self, place: Place, len: usize, message: impl Into<String>) -> Box<Diagnostic> {
+        let mut problem = self.quote(place, len, message.into());
+        if secrets::is_mentioned(&self.text) {
+            problem.source.clear();
+        }
+        problem
+    }
+
+    /// Returns an error at a place, with its line.
+    fn quote(&self, place: Place, len: usize, message: String) -> Box<Diagnostic> {
         let source = Source {
             file: &self.name,
             text: &self.text,
         };
         let at = source.offset(place);
-        let problem = Diagnostic::error(Kind::Layout, message.into());
-        let shown = source.line(at, at + len, MarkStyle::Caret, None);
-        let problem = problem.in_file(&self.name).at(source.place(at));
-        let line = self.text.lines().nth(source.place(at).line.saturating_sub(1) as usize);
-        let line = line.unwrap_or_default().to_lowercase();
-        let has_secret = SECRETS.iter().any(|word| line.contains(word));
-        Box::new(if has_secret { problem } else { problem.show(shown) })
+        let problem = Diagnostic::error(Kind::Layout, message).in_file(&self.name);
+        let line = source.line(at, at + len, MarkStyle::Caret, None);
+        Box::new(problem.at(source.place(at)).show(line))
     }
 }
 
@@ -71,7 +66,7 @@ impl Given {
         } else {
             line.len()
         };
-        self.document.refuse(self.place, len, message)
+        self.document.quote(self.place, len, message.into())
     }
 
     /// Returns another text at the same position.

@@ -6,6 +6,7 @@ use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Renderer, Snip
 
 use crate::input::diagnostic::{Diagnostic, MarkStyle, Severity, SourceLine};
 use crate::input::wrap;
+use crate::secrets;
 
 /// Columns of the narrowest supported terminal.
 const WIDTH: usize = 80;
@@ -75,7 +76,7 @@ impl Diagnostic {
             Severity::Warning => ("warning", Paint::Warning),
         };
         let word = color.paint(paint, &format!("{word}[{}]", self.kind));
-        let message = color.paint(Paint::Strong, &printable(&self.message.to_string()));
+        let message = color.paint(Paint::Strong, &printable(&secrets::masked(&self.message.to_string())));
         format!("{word}: {message}\n")
     }
 }

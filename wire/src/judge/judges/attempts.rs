@@ -25,7 +25,8 @@ impl Attempt<'_> {
     /// Names one of its records. `place` follows the partition.
     pub(super) fn damage(&self, id: u32, content: &Content, place: &str) -> Damage {
         Damage {
-            name: format!("{} ({}{place})", content.label, self.write.partition),
+            label: content.label.clone(),
+            place: format!("{}{place}", self.write.partition),
             id: Some(id),
             time_ms: self.event.time_ms,
         }
@@ -55,7 +56,8 @@ pub(super) fn attempts(history: &[Event]) -> BTreeMap<u32, Attempt<'_>> {
 /// Names a record of a final log.
 pub(super) fn damage(partition: &Partition, record: &FinalRecord, time_ms: u64) -> Damage {
     Damage {
-        name: format!("{} ({partition}@{})", label(record.value.as_bytes()), record.offset),
+        label: label(record.value.as_bytes()),
+        place: format!("{partition}@{}", record.offset),
         id: Some(record.id),
         time_ms,
     }

@@ -57,7 +57,7 @@ pub(super) fn confirmed(context: &Context<'_>, confirmed: &[(String, u64)], verd
             stored.extend(index.find("", start).map(|place| (place, usize::MAX)));
         }
     }
-    for (value, time_ms) in confirmed {
+    for (at, (value, time_ms)) in confirmed.iter().enumerate() {
         let name = label(value.as_bytes());
         let copies = [stored.get_mut(&exact[value.as_str()]), lost.get_mut(name.as_str())];
         match copies.into_iter().flatten().find(|left| **left > 0) {
@@ -69,7 +69,8 @@ pub(super) fn confirmed(context: &Context<'_>, confirmed: &[(String, u64)], verd
                 };
                 let cause = cause.get_or_insert_with(|| cause_of(context, is_meant));
                 let damage = Damage {
-                    name,
+                    label: name,
+                    place: format!("confirmation {}", at + 1),
                     id: None,
                     time_ms: *time_ms,
                 };

@@ -46,7 +46,8 @@ pub(super) fn read_then_truncated(
             let cause = format!("the consumer has got them, and then {reason}");
             for (at, content) in (0_u32..).zip(&attempt.write.records) {
                 let damage = Damage {
-                    name: format!("{} ({}@{})", content.label, delivery.partition, base + i64::from(at)),
+                    label: content.label.clone(),
+                    place: format!("{}@{}", delivery.partition, base + i64::from(at)),
                     id: Some(first + at),
                     time_ms: event.time_ms,
                 };

@@ -31,6 +31,7 @@ pub fn judge(evidence: &Evidence<'_>, claims: &Claims) -> Verdict {
 /// Like [`judge`], with the further claims of `sim test`.
 pub(crate) fn judge_trial(evidence: &Evidence<'_>, claims: &Claims, of_trial: &TrialClaims) -> Verdict {
     let (mut verdict, mut explained) = (Verdict::default(), Explained::default());
+    verdict.shows_values = claims.shows_values;
     let attempts = attempts(evidence.history);
     verdict.written = attempts.values().map(|attempt| attempt.write.records.len()).sum();
     for event in evidence.history {

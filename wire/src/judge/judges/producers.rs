@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use models::terms::ids::RecordId;
+
 use super::attempts::Attempt;
 use super::consumers::PATIENCE_MS;
 use super::explained::Explained;
@@ -189,7 +191,7 @@ fn reordered(all: &[Copies<'_>], verdict: &mut Verdict) {
             } else {
                 "a retry was stored behind a later record of the same key. Set enable.idempotence=true, and leave retries to the client"
             };
-            let place = format!("@{earlier_offset}, behind {}", copies.content.label);
+            let place = format!("@{earlier_offset}, behind {}", RecordId(copies.id));
             verdict.add(Kind::Reordered, &copies.first.subject(), cause, earlier.damage(&place));
         }
     }

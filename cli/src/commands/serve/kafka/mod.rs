@@ -47,6 +47,7 @@ enum PrinterMessage {
 /// Judges a cluster and stops it, once. Any thread may ask for that.
 struct Ending {
     is_checked: bool,
+    shows_values: bool,
     flows: Vec<Flow>,
     /// The file of `--confirmed`.
     confirmed: Option<String>,
@@ -66,6 +67,7 @@ impl Ending {
                 flows: self.flows.clone(),
                 confirmed: self.confirmed.as_ref().map(lines),
                 running_since_ms: None,
+                shows_values: self.shows_values,
             };
             let verdict = self.is_checked.then(|| cluster.verdict(&claims).ok()).flatten();
             cluster.stop();
@@ -80,6 +82,7 @@ pub fn run(call: &mut Call<'_>, args: &Serve, listeners: &str, scenario: Scenari
     let (printer, printed) = sync_channel(LINES_MAX);
     let ending = Arc::new(Ending {
         is_checked: args.kafka.check,
+        shows_values: args.kafka.show_values,
         flows: clients::flows(&args.kafka.flow)?,
         confirmed: args.kafka.confirmed.clone(),
         verdict: OnceLock::new(),

@@ -1,0 +1,56 @@
+//! Ends any command that exceeds the memory limit which the user has set.
+
+use scenarios::diagnosis::answer::Verdict;
+use serde_json::{Value, json};
+use sim_core::words::grouped;
+
+use crate::process::memory;
+use crate::process::output::Output;
+use crate::report::{self, Report};
+use crate::settings::{Settings, Source};
+
+/// Starts to watch the process, if `--max-mem` is set.
+pub fn watch(settings: &Settings) {
+    if *settings.source("max-mem") == Source::Default {
+        return;
+    }
+    let bytes = settings.memory();
+    let (format, color, characters) = (settings.format(), settings.color(), settings.characters());
+    let verbosity = settings.verbosity;
+    memory::watch(bytes, move || {
+        let mut out = Output::new(format, color, characters, verbosity);
+        let exit = Verdict::Inconclusive.exit();
+        report::print(&mut out, &OutOfMemory { bytes }, Some(exit));
+        out.flush();
+        std::process::exit(exit.code().into());
+    });
+}
+
+struct OutOfMemory {
+    bytes: u64,
+}
+
+impl Report for OutOfMemory {
+    const SCHEMA: &'static str = "sim.memory/1";
+
+    fn verdict(&self) -> Option<Verdict> {
+        Some(Verdict::Inconclusive)
+    }
+
+    fn text(&self, out: &mut Output) {
+        let mebibytes = grouped(self.bytes >> 20);
+        writeln!(
+            out,
+            "verdict    INCONCLUSIVE: this needs more than the {mebibytes} MiB of --max-mem"
+        );
+    }
+
+    /// # JSON: sim.memory/1
+    ///
+    /// The answer of any command that has exceeded `--max-mem` before it had a result.
+    ///
+    /// - `max_mem`: The limit in bytes.
+    fn json(&self) -> Value {
+        json!({ "max_mem": self.bytes })
+    }
+}
