@@ -36,7 +36,7 @@ final class Comparison {
         }
         compared++;
         for (String topic : first.results.topics()) {
-            List<Results.Difference> differences = run.results.differences(topic, first.results);
+            List<Results.Difference> differences = run.results.differences(topic, first.results, options.showsValues);
             if (!differences.isEmpty() && agreed().contains(topic)) {
                 boolean isAllowed = options.allowed.contains(Finding.DIFFERENT_RESULT);
                 (isAllowed ? run.allowed : run.findings).add(Finding.ofResults(topic, differences, run.activity));
@@ -73,7 +73,7 @@ final class Comparison {
             for (long seed = 1; seed < RUNS && !agreed.isEmpty(); seed++) {
                 Results other = playWithoutFaults.apply(seed).results;
                 agreed.removeIf(topic -> other == null
-                        || !other.differences(topic, first.results).isEmpty());
+                        || !other.differences(topic, first.results, false).isEmpty());
             }
         }
         return agreed;

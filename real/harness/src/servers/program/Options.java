@@ -29,6 +29,7 @@ final class Options {
     final List<String> allowed;
     final JsonNode flows;
     final boolean isOnce;
+    final boolean showsValues;
     final Listing confirmed;
     final Listing processed;
     /** The lines of each topic of {@code --input}. */
@@ -55,6 +56,7 @@ final class Options {
         allowed = Json.texts(trial.get("allowed"));
         flows = trial.get("flows");
         isOnce = trial.get("is_once").asBoolean();
+        showsValues = trial.path("shows_values").asBoolean();
         confirmed = listing(trial.get("confirmed"));
         processed = listing(trial.get("processed"));
         for (JsonNode input : trial.get("inputs")) {

@@ -45,13 +45,14 @@ final class Results {
         return of(topic).size();
     }
 
-    List<Difference> differences(String topic, Results expected) {
+    List<Difference> differences(String topic, Results expected, boolean showsValues) {
         Set<String> keys = new TreeSet<>(of(topic).keySet());
         keys.addAll(expected.of(topic).keySet());
         List<Difference> differences = new ArrayList<>();
         for (String key : keys) {
             if (!Objects.equals(of(topic).get(key), expected.of(topic).get(key))) {
-                differences.add(new Difference(shown(topic, key), expected.shown(topic, key)));
+                differences.add(
+                        new Difference(shown(topic, key, showsValues), expected.shown(topic, key, showsValues)));
             }
         }
         return differences;
@@ -61,9 +62,15 @@ final class Results {
         return values.getOrDefault(topic, Map.of());
     }
 
-    private String shown(String topic, String key) {
+    private String shown(String topic, String key, boolean showsValues) {
         String value = of(topic).get(key);
-        String name = Words.shown(HEX.parseHex(key));
-        return value == null ? "no value for " + name : name + "=" + Words.shown(HEX.parseHex(value));
+        String name = shown(key, showsValues);
+        return value == null ? "no value for " + name : name + "=" + shown(value, showsValues);
+    }
+
+    /** Shows a hash in place of a key or a value, unless the user has asked for values. */
+    private static String shown(String hex, boolean showsValues) {
+        byte[] bytes = HEX.parseHex(hex);
+        return showsValues ? Words.shown(bytes) : "#" + HEX.toHexDigits((int) Batch.digest(bytes));
     }
 }
