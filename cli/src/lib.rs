@@ -134,7 +134,7 @@ fn call(cli: Cli) -> Exit {
         settings.characters(),
         settings.verbosity,
     );
-    out_of_memory::watch(&settings);
+    out_of_memory::watch(&settings, cli.verb.as_ref());
     // These two commands print their own durations.
     let timed = settings.timing == Timing::Shown && !matches!(cli.verb, Some(Verb::Explore(_) | Verb::Mutants(_)));
     let start = Instant::now();

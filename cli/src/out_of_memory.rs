@@ -1,17 +1,18 @@
-//! Ends any command that exceeds the memory limit which the user has set.
+//! Ends any command that exceeds its memory limit.
 
 use scenarios::diagnosis::answer::Verdict;
 use serde_json::{Value, json};
 use sim_core::words::grouped;
 
+use crate::args::Verb;
 use crate::process::memory;
 use crate::process::output::Output;
 use crate::report::{self, Report};
 use crate::settings::{Settings, Source};
 
-/// Starts to watch the process, if `--max-mem` is set.
-pub fn watch(settings: &Settings) {
-    if *settings.source("max-mem") == Source::Default {
+/// Starts to watch the process, if `--max-mem` is set, or if the command stores states whose size it cannot estimate.
+pub fn watch(settings: &Settings, verb: Option<&Verb>) {
+    if *settings.source("max-mem") == Source::Default && !matches!(verb, Some(Verb::Spec(_) | Verb::Graph(_))) {
         return;
     }
     let bytes = settings.memory();
