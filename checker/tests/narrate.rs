@@ -53,6 +53,7 @@ fn cluster(rules: &str) -> Config {
                 unclean: UncleanElection::Refused,
             },
             exists: true,
+            inherits_min_isr: false,
             format: MessageFormat::default(),
         }],
         partitions: vec![PartitionConfig::new(TopicIndex(0), 0, ids.collect())],
@@ -363,6 +364,7 @@ fn busy(rules: &str) -> Config {
         name: "u.v".into(),
         settings,
         exists: true,
+        inherits_min_isr: false,
         format: MessageFormat::default(),
     });
     config.partitions.push(PartitionConfig::new(TopicIndex(1), 0, ids()));

@@ -56,6 +56,8 @@ pub struct TopicConfig {
     pub name: String,
     /// The initial settings.
     pub settings: TopicSettings,
+    /// Whether the initial `min.insync.replicas` is the cluster's default, and no setting of the topic itself.
+    pub inherits_min_isr: bool,
     /// Whether the topic exists at the start. If not, a command creates it.
     pub exists: bool,
     /// `message.format.version`. It stays the same during a run.
@@ -505,6 +507,7 @@ impl Config {
                 name: String::from("t"),
                 settings,
                 exists: true,
+                inherits_min_isr: false,
                 format: MessageFormat::default(),
             }],
             partitions: alloc::vec![PartitionConfig::new(TopicIndex(0), 0, ids.collect())],

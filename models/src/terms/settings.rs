@@ -61,8 +61,8 @@ pub struct TopicSettings {
 impl TopicSettings {
     /// Kafka's defaults. A topic with these values has no `ConfigRecord` in the metadata log.
     ///
-    /// Differs from Kafka: setting a topic to a default value counts as not setting it. Kafka's tools list it as set.
-    /// For `min.insync.replicas`, Kafka also clears the ELR, so this can hide a run of `min-isr` or `forgotten-elr`.
+    /// Differs from Kafka: the metadata log of a topic that is created with these values does not show them as set.
+    /// That changes no decision of the controller.
     pub const STOCK: Self = Self {
         min_isr: 1,
         unclean: UncleanElection::Refused,

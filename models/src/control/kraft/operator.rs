@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use super::ControllerSide;
 use super::controller::{Batch, Decision, PartitionTarget, announce_decision};
 use crate::Context;
-use crate::config::{Creation, Placement};
+use crate::config::{Creation, Placement, TimeModel};
 use crate::control::command_result;
 use crate::decisions::partition_change::default_election;
 use crate::decisions::placement::{self, Origin};
@@ -261,13 +261,13 @@ impl ControllerSide<'_> {
     /// Sets `min.insync.replicas` for one topic or for the cluster.
     ///
     /// Each record of it clears the ELR, even if a partition without a leader has no other eligible replica. A command for the cluster
-    /// always writes a record, one for a topic only if the value changes. Kafka:
+    /// always writes a record, one for a topic only if its own value changes, as it does if it had none. Kafka:
     /// `ConfigurationControlManager.incrementalAlterConfigResource`, `createClearElrRecordsAsNeeded`,
     /// `ReplicationControlManager.replay(ClearElrRecord)`.
     ///
-    /// Differs from Kafka: a topic keeps its ELR when it is given the `min.insync.replicas` that it already inherits
-    /// from the cluster. Kafka clears the ELR. This can hide a run of `min-isr` or `forgotten-elr`, which a command
-    /// with another value shows.
+    /// Differs from Kafka: in a search, a topic that inherits its `min.insync.replicas` at the start loses its ELR each
+    /// time that it is given the current value. Kafka ignores a repetition. That only adds runs, which Kafka has if the
+    /// operator deletes the setting in between.
     fn set_min_isr(
         &mut self,
         cx: &mut Context<'_>,
@@ -277,11 +277,14 @@ impl ControllerSide<'_> {
         if of.is_some_and(|topic| self.controller.cluster.topic(topic).is_none()) {
             return Err(Code::UnknownTopicOrPartition);
         }
-        let holds = |(topic, min_isr): &(TopicIndex, u8)| {
+        // A timed run knows the settings of each topic, and sends no command that repeats one.
+        let is_repeated = |(topic, min_isr): &(TopicIndex, u8)| {
             let known = self.controller.cluster.topic(*topic);
-            known.is_some_and(|known| known.min_isr == *min_isr)
+            cx.config().pace == TimeModel::Free
+                && !cx.config().topics[usize::from(topic.0)].inherits_min_isr
+                && known.is_some_and(|known| known.min_isr == *min_isr)
         };
-        if of.is_some() && values.iter().all(holds) {
+        if of.is_some() && values.iter().all(is_repeated) {
             return Ok(());
         }
         let mut batch = Batch::new();
@@ -334,9 +337,10 @@ impl ControllerSide<'_> {
 
     /// Notes the members of a cleared ELR, because `ReplicationControlManager.removeTopicElrs` does not update its index.
     ///
-    /// Differs from Kafka: only a single controller leaves the members of a cleared ELR in the index
-    /// `brokersToElrs`, and it drops them with their topic. Elsewhere, this can hide an election at the next unclean
-    /// registration of such a member. By Kafka's source, that registration fails if the topic was deleted.
+    /// Differs from Kafka: only a single controller leaves the members of a cleared ELR in the index `brokersToElrs`,
+    /// and it drops them with their topic. Elsewhere, this can hide an election at the next unclean registration of
+    /// such a member. By Kafka's source, that registration fails if the topic was deleted. With a quorum, a search that
+    /// sets `min.insync.replicas` and has an unclean shutdown is inconclusive.
     fn leave_in_elr_index(&mut self, cx: &Context<'_>, partition: Partition, elr: &[BrokerId]) {
         if cx.config().has_single_controller() {
             let index = &mut self.controller.stale_elr_index;

@@ -19,7 +19,7 @@
 //!
 //! Differs from Kafka: the timestamp of a record, and thus its age for retention, is the time at which the leader
 //! appended it. By default, Kafka uses the timestamp that the producer has set. This can hide records that expire early
-//! because of an old timestamp.
+//! because of an old timestamp. The verdict stands, because those records are beyond their retention.
 
 mod appends;
 mod directories;

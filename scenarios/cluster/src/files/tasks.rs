@@ -166,7 +166,8 @@ impl LogManager<'_, '_> {
     ///
     /// Differs from Kafka: with real clients, followers run no retention check, to save memory, and only adopt the
     /// leader's log start offset. Tiered topics are an exception. In Kafka, each replica runs the check. This can hide
-    /// a new leader that has deleted more than its predecessor.
+    /// a new leader that has deleted more than its predecessor. The verdict stands, because those records are beyond
+    /// their retention.
     fn is_worth_running(&self, task: Task, (broker, partition): Place, settings: &LogSettings) -> bool {
         if !self.core.settings.has_external_clients() || self.core.world().config().tier_settings(partition).is_some() {
             return true;

@@ -7,7 +7,7 @@ use sim_formats::build::{MIN_ISR, REMOTE_STORAGE, TIERED_BROKERS, UNCLEAN, holdi
 use sim_formats::names::topic;
 use sim_tools::command::tools::admin::Configs;
 use sim_tools::coverage::{Class, Owner, has_class, is_refused};
-use sim_tools::tools::configs::{ConfigRefusal, Entity, Listing, is_dynamic, is_topic_setting};
+use sim_tools::tools::configs::{ClusterConfigs, ConfigRefusal, Entity, Listing, is_dynamic, is_topic_setting};
 use sim_tools::tools::java_hash::{InitialTable, hash_map_order, string_hash};
 use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::{Release, configs};
@@ -136,13 +136,16 @@ pub(crate) fn alter_configs(
         }
     }
     context.log_manager().update_files_of(name);
+    let min_isr_before = given_min_isr(context.settings().configs(), entity);
     let result = context.configs_mut().alter(entity, set, removed, arguments);
     if result.is_ok() {
         context.log_manager().schedule_tasks();
         context.observer_mut().on_settings_changed(name, set);
         let config = context.world().config();
         let names = set.iter().map(|(name, _)| name).chain(removed);
-        if names.into_iter().any(|name| name == MIN_ISR) {
+        // Kafka writes each setting of brokers, but that of a topic only if it changes (KAFKA-14136).
+        let is_written = name.is_none() || given_min_isr(context.settings().configs(), entity) != min_isr_before;
+        if is_written && names.into_iter().any(|name| name == MIN_ISR) {
             let index = name.and_then(|name| topic(config, name));
             let command = min_isr_order(config, context.settings().configs(), index);
             apply_setting(context, command);
@@ -150,6 +153,11 @@ pub(crate) fn alter_configs(
         follow_settings(context);
     }
     configs::alter(entity, result)
+}
+
+/// Returns the `min.insync.replicas` that a topic or a broker sets itself.
+pub(crate) fn given_min_isr(configs: &ClusterConfigs, entity: &Entity) -> Option<String> {
+    configs.of(entity)?.get(MIN_ISR).cloned()
 }
 
 /// Sends the topics of the model their effective settings.

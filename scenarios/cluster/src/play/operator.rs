@@ -1,7 +1,7 @@
 //! The commands of operators and clients in a script, and the lines of their output.
 
 use models::terms::Code;
-use sim_formats::build::alteration;
+use sim_formats::build::{MIN_ISR, alteration};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::Event;
 use sim_tools::command::Command;
@@ -13,7 +13,7 @@ use super::Player;
 use crate::context::Context;
 use crate::driver::Driver;
 use crate::execution::{Executed, NoOutput, NotModelled, Origin};
-use crate::operator::OperatorContext;
+use crate::operator::{OperatorContext, given_min_isr};
 use crate::state::controlled;
 
 impl Player<'_, '_> {
@@ -88,9 +88,18 @@ impl Player<'_, '_> {
             self.add_event_line(sentence);
             return self.add_line(format!("refused: {message}"));
         }
+        let configs = self.cluster.cluster_settings().configs();
+        let given = given_min_isr(configs, &Entity::Topic(topic.to_owned()));
+        // Kafka writes no record for a value that the topic itself has already, so the ELR stays.
+        let command = if key == MIN_ISR && given == Some(value.to_string()) {
+            models::message::Command::AlterTopic(index, current)
+        } else {
+            alteration(index, current, key, value)
+        };
+
         let mut answer = None;
         self.announce(sentence, |cluster| {
-            answer = cluster.request_controller(alteration(index, current, key, value));
+            answer = cluster.request_controller(command);
             true
         });
         let topic = topic.to_owned();

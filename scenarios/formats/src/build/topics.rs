@@ -325,6 +325,7 @@ fn add(scenario: &Scenario, topic: &Topic, path: &str, when: Existence, placed: 
     placed.topics.push(TopicConfig {
         name: topic.name.clone(),
         settings: settings(scenario, topic),
+        inherits_min_isr: !topic.config.contains_key(MIN_ISR),
         exists: when == Existence::FromTheBeginning,
         format: scenario
             .topic_setting(topic, FORMAT)
@@ -394,7 +395,8 @@ fn named(scenario: &Scenario, topic: &Topic) -> BTreeMap<String, String> {
         .collect()
 }
 
-pub(super) fn settings(scenario: &Scenario, topic: &Topic) -> TopicSettings {
+/// Returns the settings with which a topic starts.
+pub fn settings(scenario: &Scenario, topic: &Topic) -> TopicSettings {
     let mut settings = TopicSettings {
         min_isr: 1,
         unclean: if scenario.is_unclean_by_default() {
