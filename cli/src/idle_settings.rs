@@ -6,7 +6,7 @@ use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_formats::scenario::settings::node_setting;
 use sim_formats::workload::{ACKS, KEYS, REPLICATION};
-use sim_tools::coverage::{Class, Owner, gap, has_class, is_listed};
+use sim_tools::coverage::{Owner, gap, is_harmless, is_listed};
 
 use crate::call::Call;
 
@@ -34,7 +34,7 @@ const OF_TRIALS: [&str; 13] = [
     "transaction.state.log.min.isr",
 ];
 
-/// Returns whose setting it is, unless the answer begins with it as one that is not modelled.
+/// Returns whose setting it is, unless it is one that is not modelled and can make an answer worse.
 fn owner(key: &str, value: &str) -> Option<Owner> {
     let owner = [Owner::Topic, Owner::Broker]
         .into_iter()
@@ -44,7 +44,7 @@ fn owner(key: &str, value: &str) -> Option<Owner> {
 
 /// Whether no part of the model reads a setting.
 pub fn is_unread(key: &str, value: &str) -> bool {
-    owner(key, value).is_some_and(|owner| has_class(owner, key, Class::Harmless))
+    owner(key, value).is_some_and(|owner| is_harmless(owner, key, value))
 }
 
 /// Whether the trials of an audit lack a setting.

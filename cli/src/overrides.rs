@@ -12,7 +12,7 @@ use sim_formats::scenario::{CONSUMER_FAULTS, RACE};
 use sim_formats::workload;
 use sim_text::input::spelling::did_you_mean;
 use sim_text::renamed::{current_name, released_name};
-use sim_tools::coverage::{Class, Owner, has_class, is_listed};
+use sim_tools::coverage::{Class, Owner, has_class, is_harmless, is_listed};
 
 use crate::args::parse::Brokers;
 use crate::call::Call;
@@ -82,7 +82,7 @@ pub fn topic_defaults(scenario: &mut Scenario, settings: &Settings) -> Result<()
         scenario.controller_settings.remove(key);
         match topic_setting(key).and_then(|setting| setting.broker_name) {
             Some(broker_name) => scenario.set_on_nodes(broker_name, value),
-            None if has_class(Owner::Topic, key, Class::Harmless) => {}
+            None if is_harmless(Owner::Topic, key, value) => {}
             // The topics of the scenario have got the setting, so the answer only has to name those that lack it.
             None if scenario.named_topics().next().is_some() => {
                 let reason = "topics that commands create do not get it".to_owned();

@@ -45,6 +45,16 @@ const WITH_GAPS: [&str; 10] = [
     "sim.new.scenario/",
 ];
 
+/// The answers whose verdict is inconclusive, and names a gap, if that gap could make it worse.
+const WITH_GAPS_IN_VERDICT: [&str; 6] = [
+    "sim.explore",
+    "sim.check",
+    "sim.run",
+    "sim.steps",
+    "sim.audit",
+    "sim.plan.restart",
+];
+
 /// Prints a report in the format of the output. A report of a command that goes on has no exit code.
 pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
     if !report.names_gaps() {
@@ -61,6 +71,11 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
     };
     match out.format {
         Format::Human => {
+            if report.verdict().is_some()
+                && WITH_GAPS_IN_VERDICT.contains(&R::SCHEMA.split('/').next().unwrap_or_default())
+            {
+                out.gaps.clear();
+            }
             out.name_gaps("");
             report.text(out);
         }

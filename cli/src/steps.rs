@@ -4,8 +4,7 @@ use std::path::Path;
 
 use models::rules::RELEASES;
 use scenarios::builtin;
-use scenarios::diagnosis::gaps::{self, Gap};
-use scenarios::diagnosis::known;
+use scenarios::diagnosis::unmodelled;
 use sim_cluster::compare::under_preset;
 use sim_core::words::counted;
 use sim_formats::fixes::LaterRules;
@@ -100,17 +99,11 @@ pub fn play_showing(
     let mut steps = steps.clone();
     steps.max_memory = settings.search_memory();
     let mut played = steps.play_showing(scenario, STEPS_MAX, show).map_err(CallError)?;
-    // The release can have a bug that the model lacks, and that does just what the file denies.
-    let bugs = gaps::unmodelled_bugs(&played.trace.scenario).filter_map(|gap| match gap {
-        Gap::Unmodelled { bug, .. } => known::named(bug),
-        _ => None,
-    });
-    let bugs = Vec::from_iter(bugs.filter(|bug| steps.denies(bug.harm)));
-    if played.verdict == Verdict::AsExpected && !bugs.is_empty() {
+    // Kafka can have a behaviour that the model lacks, and that does just what the file denies.
+    let gaps = unmodelled::hiding(&played.trace.scenario, |harm| steps.denies(harm));
+    if played.verdict == Verdict::AsExpected && !gaps.is_empty() {
         played.verdict = Verdict::Inconclusive;
-        played
-            .not_modelled
-            .extend(bugs.iter().map(|bug| format!("the bug {}", bug.name)));
+        played.not_modelled.extend(gaps.into_iter().map(|gap| gap.name));
     }
     Ok(played)
 }

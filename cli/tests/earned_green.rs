@@ -76,11 +76,11 @@ fn liveness_does_not_hold_if_a_run_can_end_without_a_controller() {
 }
 
 #[test]
-fn a_release_names_the_bugs_behind_its_closed_races() {
-    let closed = on("closed-race.ron", "check", "--property log-agreement", 0);
-    assert_eq!(gaps(&closed), ["bug kafka-14704", "bug kafka-18723"]);
-    let open = on("closed-race.ron", "check", "--set truncation_race=open", 1);
+fn a_search_has_the_races_of_its_release() {
+    let open = on("closed-race.ron", "check", "--property log-agreement", 1);
     assert_eq!(open["property"], "log-agreement");
+    let closed = "--property log-agreement --set truncation_race=closed --set send_race=closed";
+    assert!(gaps(&on("closed-race.ron", "check", closed, 0)).is_empty());
 }
 
 #[test]

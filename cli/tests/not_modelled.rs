@@ -1,11 +1,16 @@
-//! Tests the gate for what is not modelled: each reader names it in the first line of the answer, and in the JSON.
+//! Tests the gate for what is not modelled: it makes an all-clear inconclusive, and an output without a verdict names it first.
 
+use models::config::TimeModel;
+use scenarios::diagnosis::unmodelled::hiding;
 use serde_json::{Value, json};
+use sim_formats::scenario::ron_options;
+use sim_formats::scenario::schema::Scenario;
 
 use crate::folder::{Folder, root};
 
 const FIRST: &str = "Not modelled, and able to change this answer: ";
 const TIERS: &str = "the remote segments of clicks (this command tries only the local logs of tiered topics)";
+const NO_CONTROLLED_SHUTDOWN: &str = "controlled.shutdown.enable=false";
 
 fn folder() -> Folder {
     let folder = Folder::new();
@@ -23,24 +28,146 @@ fn folder() -> Folder {
 #[track_caller]
 fn gaps(folder: &Folder, line: &str) -> Option<String> {
     let ran = folder.line(line);
-    let is_inconclusive = line.starts_with("audit") && line.ends_with("tiered.txt");
-    assert_eq!(
-        ran.code,
-        if is_inconclusive { 3 } else { 0 },
-        "sim {line}: {}{}",
-        ran.stdout,
-        ran.stderr
-    );
+    assert_eq!(ran.code, 0, "sim {line}: {}{}", ran.stdout, ran.stderr);
     let first = ran.stdout.lines().next()?.trim_start_matches("# ");
     first.strip_prefix(FIRST).map(str::to_owned)
 }
 
+/// Asserts that the verdict, the JSON and the exit code of a command are inconclusive because of one gap.
+#[track_caller]
+fn assert_inconclusive(folder: &Folder, line: &str, gap: &str) {
+    let ran = folder.line(line);
+    let words = Vec::from_iter(ran.stdout.split_whitespace()).join(" ");
+    let verdict = words.split_once("INCONCLUSIVE").map(|(_, rest)| rest);
+    assert!(
+        ran.code == 3 && verdict.is_some_and(|verdict| verdict.contains(gap)) && !words.contains(FIRST),
+        "sim {line}: {}{}",
+        ran.stdout,
+        ran.stderr
+    );
+
+    let json = folder.line(&format!("{line} --format json")).stdout;
+    let answer: Value = serde_json::from_str(&json).unwrap();
+    assert!(answer["not_modelled"].to_string().contains(gap), "{answer}");
+}
+
+/// Returns a folder with `cluster.ron`, which has two brokers and these further fields.
+fn cluster(release: &str, fields: &str) -> Folder {
+    let folder = Folder::new();
+    let nodes = "control: Kraft(controllers: [101]), brokers: [1, 2]";
+    folder.write(
+        "cluster.ron",
+        format!(r#"(name: "cluster", release: "{release}", {nodes}, {fields})"#),
+    );
+    folder
+}
+
+const ONE_WRITE: &str = r#"topics: [(name: "t", assignment: [[1, 2]], config: {"min.insync.replicas": 2})],
+    clients: [Producer(id: "p", topic: "t", records: 1, retries: 0)]"#;
+
 #[test]
-fn a_pasted_table_with_tiers_is_named_first_by_each_adviser() {
+fn a_setting_withdraws_an_all_clear_only_if_the_faults_reach_it() {
+    let folder = cluster("kraft-4.4", ONE_WRITE);
+    for verb in ["check", "explore"] {
+        let line = format!("{verb} cluster.ron --set {NO_CONTROLLED_SHUTDOWN}");
+        assert_inconclusive(&folder, &format!("{line} --faults stop=1"), NO_CONTROLLED_SHUTDOWN);
+        let crashed = folder.line(&format!("{line} --faults crash=1"));
+        assert!(
+            crashed.code == 0 && !crashed.stdout.contains(FIRST),
+            "{}",
+            crashed.stdout
+        );
+    }
+}
+
+#[test]
+fn a_loss_stands_beside_a_setting_that_is_not_modelled() {
+    let line = format!("check cluster.ron --set {NO_CONTROLLED_SHUTDOWN} --set acks=1 --faults stop=1,crash=1");
+    let ran = cluster("kraft-4.4", ONE_WRITE).line(&line);
+    assert!(ran.code == 1 && ran.stdout.contains("LOST"), "{}", ran.stdout);
+}
+
+// Kafka: `ConfigurationControlManager` compares the new value with the topic's own, and not with the one that it inherits.
+#[test]
+fn giving_a_topic_the_min_isr_that_it_inherits_clears_its_elr() {
+    let check = |default: &str, config: &str| {
+        let fields = format!(
+            r#"settings: {{{default}}}, topics: [(name: "t", assignment: [[1, 2]], config: {{{config}}})],
+            state: (down: [2], partitions: {{"t": {{0: (leader: 1, isr: [1], elr: [2])}}}}),
+            faults: (power: 1, admin: [AlterConfig(topic: "t", key: "min.insync.replicas", value: 2)])"#
+        );
+        cluster("kraft-4.4", &fields).line("check cluster.ron")
+    };
+    let two = r#""min.insync.replicas": 2"#;
+    let (inherited, repeated) = (check(two, ""), check("", two));
+    assert!(
+        inherited.code == 1 && inherited.stdout.contains("min-isr"),
+        "{}",
+        inherited.stdout
+    );
+    assert_eq!(repeated.code, 0, "{}", repeated.stdout);
+}
+
+#[test]
+fn a_bug_that_the_model_lacks_needs_its_release_and_its_conditions() {
+    let fields = r#"topics: [(name: "t", assignment: [[2]]), (name: "__consumer_offsets", assignment: [[1, 2]])],
+        clients: [Group(id: "g", topic: "t", members: 1, reset: Earliest)], faults: (timeout: 1)"#;
+    let text = cluster("kraft-4.1", fields).read("cluster.ron");
+    let mut scenario: Scenario = ron_options().from_str(&text).unwrap();
+    let has_bug = |scenario: &Scenario| {
+        hiding(scenario, |_| true)
+            .iter()
+            .any(|gap| gap.name == "the bug KAFKA-20634")
+    };
+
+    for (releases, is_affected) in [
+        (["4.0.0", "4.0", "4.1", "4.1.2", "4.2.1", "4.3.0"], true),
+        (["3.9", "4.2", "4.2.2", "4.3.1", "4.4.0", "4.4"], false),
+    ] {
+        for release in releases {
+            scenario.set_release(release);
+            assert_eq!(has_bug(&scenario), is_affected, "{release}");
+        }
+    }
+    scenario.set_release("4.1");
+    (scenario.faults.expiry, scenario.faults.kill) = (0, 1);
+    assert!(!has_bug(&scenario));
+}
+
+#[test]
+fn few_copies_of_the_remote_metadata_matter_if_a_disk_of_a_tiered_topic_is_lost() {
+    let gaps = |is_tiered: bool, faults: &str| {
+        let fields = format!(
+            r#"settings: {{"rlmm.config.remote.log.metadata.topic.replication.factor": 1}}, faults: ({faults}),
+            topics: [(name: "t", assignment: [[1, 2]], config: {{"remote.storage.enable": {is_tiered}}})]"#
+        );
+        let text = cluster("kraft-4.4", &fields).read("cluster.ron");
+        let scenario: Scenario = ron_options().from_str(&text).unwrap();
+        scenario.gaps_within_reach(TimeModel::Free).len()
+    };
+    assert_eq!(
+        [gaps(true, "wipe: 1"), gaps(true, "crash: 1"), gaps(false, "wipe: 1")],
+        [1, 0, 0]
+    );
+}
+
+#[test]
+fn an_audit_and_a_plan_give_no_all_clear_without_a_controlled_shutdown() {
+    let folder = Folder::new();
+    for verb in ["audit tour --max-faults 1", "plan restart tour"] {
+        assert_inconclusive(
+            &folder,
+            &format!("{verb} --set {NO_CONTROLLED_SHUTDOWN}"),
+            NO_CONTROLLED_SHUTDOWN,
+        );
+    }
+}
+
+#[test]
+fn a_pasted_table_with_tiers_gets_no_all_clear() {
     let folder = folder();
-    for verb in ["audit --max-faults 1", "plan restart", "plan recover"] {
-        let found = gaps(&folder, &format!("{verb} tiered.txt")).unwrap();
-        assert!(found.starts_with(TIERS), "{verb}: {found}");
+    for verb in ["audit --max-faults 1", "plan restart"] {
+        assert_inconclusive(&folder, &format!("{verb} tiered.txt"), "the remote segments of clicks");
     }
     assert_eq!(gaps(&folder, "new scenario t --from tiered.txt"), None);
     let audit = folder.line("audit t.ron --max-faults 1 --faults kill").stdout;
@@ -115,7 +242,7 @@ fn an_unlisted_setting_is_named_without_its_value_and_a_harmless_one_is_not() {
                   -e KAFKA_PLUGIN_PASSWORD=secret apache/kafka:4.1.0\n\
                   kafka-topics.sh --create --topic t --config flush.ms=10\n";
     folder.write("start.sh", script);
-    let expected = "flush.ms=10 (a flush by time); plugin.password (unknown to sim)";
+    let expected = "plugin.password (unknown to sim)";
     assert_eq!(
         gaps(&folder, "new scenario s --from start.sh").as_deref(),
         Some(expected)
@@ -126,11 +253,16 @@ fn an_unlisted_setting_is_named_without_its_value_and_a_harmless_one_is_not() {
 #[test]
 fn set_follows_the_table() {
     let folder = Folder::new();
-    let with = |setting: &str| gaps(&folder, &format!("run tour --until 1s --set {setting}"));
-    assert_eq!(with("num.io.threads=2"), None);
-    assert_eq!(with("remote.storage.enable=false"), None);
-    let expected = "controlled.shutdown.enable=false (other rules of the controlled shutdown)";
-    assert_eq!(with("controlled.shutdown.enable=false").as_deref(), Some(expected));
+    let with = |setting: &str| folder.line(&format!("run tour --set {setting}"));
+    for setting in ["num.io.threads=2", "remote.storage.enable=false", "flush.ms=10"] {
+        let ran = with(setting);
+        assert!(ran.code == 0 && !ran.stdout.contains("modelled"), "{}", ran.stdout);
+    }
+    assert_inconclusive(
+        &folder,
+        "run tour --set controlled.shutdown.enable=false",
+        NO_CONTROLLED_SHUTDOWN,
+    );
     for setting in ["zookeeper.metadata.migration.enable=true", "vendor.feature=on"] {
         let ran = folder.line(&format!("run tour --set {setting}"));
         assert!(ran.code != 0 && ran.stderr.contains("not modelled"), "{}", ran.stderr);
@@ -146,8 +278,7 @@ fn commands_of_a_file_are_named_in_its_first_line() {
                  echo a | kafka-console-producer --topic t --compression-codec lz4\n";
     folder.write("notes.sh", notes);
     let expected = "a default for topics on one broker (all brokers share their defaults for topics); \
-                    remote.copy.lag.ms=5 (delayed uploads to the remote store); \
-                    kafka-console-producer --compression-codec (the size of compressed batches)";
+                    remote.copy.lag.ms=5 (delayed uploads to the remote store)";
     assert_eq!(gaps(&folder, "run notes.sh").as_deref(), Some(expected));
 }
 

@@ -329,8 +329,11 @@ fn an_impossible_line_names_a_release_in_which_it_happens() {
 #[test]
 fn a_setting_that_is_not_modelled_stands_in_the_exit_code() {
     let folder = Folder::new();
-    folder.write("flush.steps", "2 brokers, flush.messages=2\n1. m1 is acknowledged\n");
-    let run = json(&folder, "run flush.steps", 3);
+    folder.write(
+        "stop.steps",
+        "2 brokers, controlled.shutdown.enable=false\n1. m1 is acknowledged\n2. broker 1 shuts down\n",
+    );
+    let run = json(&folder, "run stop.steps", 3);
     assert!(
         run["as_expected"].is_null() && run["not_modelled"][0]["name"].is_string(),
         "{run}"

@@ -75,8 +75,8 @@ pub fn on_duplicate(at: LifeSide<'_>, cx: &mut Context<'_>) {
 /// Applies the metadata snapshot that accepts the registration. The steps that follow load the logs.
 ///
 /// Differs from Kafka: a restarted broker gets no metadata before its registration, unless `registration_race` is open,
-/// or the metadata still has it as a transaction coordinator. This hides the loss `unregistered-follower`, which a verdict names as
-/// a gap.
+/// or the metadata still has it as a transaction coordinator. A search opens that race if its faults can reach the loss
+/// `unregistered-follower`.
 pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Cluster) {
     let life = LifeSide {
         me: at.me,
@@ -114,7 +114,8 @@ pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Clust
 ///
 /// Differs from Kafka: in a scenario with a migration, a broker applies the settings in new metadata before the
 /// partitions. `BrokerMetadataPublisher.onMetadataUpdate` applies the partitions first, so this can hide the second
-/// sequence of `raised-min-isr` after the migration.
+/// sequence of `raised-min-isr` after the migration. A search that sets `min.insync.replicas` in a migration is
+/// inconclusive.
 pub fn on_metadata(mut at: BrokerSide<'_>, cx: &mut Context<'_>, records: &[Record]) {
     let is_early = at.has_early_metadata(cx);
     if !is_early && !matches!(at.life.stage, Stage::Loaded | Stage::Serving | Stage::Stopping) {

@@ -51,8 +51,8 @@ pub(crate) fn on_log_command(mut at: DiskSide<'_>, cx: &mut Context<'_>, command
 impl DiskSide<'_> {
     /// Begins a new segment. Kafka flushes the closed one in the background, so in a search a power loss can come first.
     ///
-    /// Differs from Kafka: in a timed run, a segment is flushed in the moment of its roll. This hides `segment-gap` there, which
-    /// a search shows.
+    /// Differs from Kafka: in a timed run, a segment is flushed in the moment of its roll. This hides `segment-gap`
+    /// there, which a search shows. The verdict of a run stands, because Kafka can flush that early.
     fn roll(&mut self, cx: &mut Context<'_>, base: Offset) {
         if !self.log.roll(base) {
             return;

@@ -121,8 +121,9 @@ pub enum FetchResult {
     ///
     /// Differs from Kafka: the response to a follower's fetch out of range contains the leader's range of offsets. In
     /// Kafka, the follower gets it with two `ListOffsets` requests. Since KIP-320, they carry the leader epoch, so
-    /// `AbstractFetcherThread.fetchOffsetAndTruncate` acts as if the fetch had arrived as late as they do, which a search
-    /// tries. Before that, this can hide a wrong truncation if the leader changes between the requests.
+    /// `AbstractFetcherThread.fetchOffsetAndTruncate` acts as if the fetch had arrived as late as they do, which a
+    /// search tries. Before that, this can hide a wrong truncation if the leader changes between the requests. There, a
+    /// search that deletes records and changes the leader twice is inconclusive.
     OutOfRange {
         /// The leader's log start offset.
         start: Offset,
@@ -141,7 +142,8 @@ pub enum FetchResult {
 ///
 /// Differs from Kafka: if a follower fetches an offset that is only in the remote store, the response says where the
 /// leader's local log begins. In Kafka, the follower asks with `ListOffsets` and `OffsetsForLeaderEpoch`. This can hide
-/// a rebuild in `TierStateMachine` from values that the leader had at different times.
+/// a rebuild in `TierStateMachine` from values that the leader had at different times. The verdict stands, because each
+/// request carries the leader epoch, and we know no loss that needs this.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct MovedToTier {
     /// The leader's log start offset.

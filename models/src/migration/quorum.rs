@@ -4,7 +4,8 @@
 //! a failover restarts it in the next epoch, and `kafka-metadata-quorum` does not work.
 //!
 //! Differs from Kafka: the KRaft controller of a migration has the brokers' defaults. In Kafka, its own file decides
-//! `unclean.leader.election.enable`, `num.partitions` and `default.replication.factor` from the copy on.
+//! `unclean.leader.election.enable`, `num.partitions` and `default.replication.factor` from the copy on. A search of a
+//! migration with `controller_settings` is inconclusive.
 
 use sim_core::{Op, Since, Timers};
 

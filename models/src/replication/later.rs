@@ -3,7 +3,8 @@
 //! All such work is one action, [`Timer::Continue`], which drivers, searches and explanations handle without knowing the work.
 //! To model a race, declare a switch of the type [`Race`](crate::rules::Race), and add a variant to [`NextStep`]. Call `continue_later` in
 //! the first part if the race is open, and run the second part in `resume`. The variant holds the values that the thread has read.
-//! The switch is closed in all presets, because each split multiplies the states. `truncation_race` (KAFKA-14704) is an example.
+//! The switch is closed in all presets, because each split multiplies the states, and a search opens it if its release has the bug
+//! behind it. `truncation_race` (KAFKA-14704) is an example.
 //!
 //! The end of a process drops its continuations, and a pause suspends them. A new role drops all but those of network threads,
 //! which hold no lock and ignore roles.

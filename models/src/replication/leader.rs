@@ -415,7 +415,8 @@ impl PartitionSide<'_> {
         // only after it has checked the fetch offset. Otherwise it counts the fetch as the follower's progress. From
         // 3.7 on this hides no loss, because `Replica.updateFetchStateOrThrow` lets such a fetch pass only for a fenced
         // broker, which is outside the ISR and needs a fetch with its new epoch to join. Under 3.5 and 3.6 it can hide
-        // a loss: a late fetch of an earlier process counts for a member of the ISR that has lost those records.
+        // a loss: a late fetch of an earlier process counts for a member of the ISR that has lost those records. There,
+        // a search with the fault `late` and a disk that loses records is inconclusive.
         let registered_epoch = self.cluster().broker(follower).map(|registration| registration.epoch);
         let is_stale = fetch.broker_epoch.is_some_and(|epoch| Some(epoch) < registered_epoch);
         if self.rules(cx).isr_broker_epoch().is_on() && is_stale {

@@ -160,7 +160,8 @@ pub(super) fn wait_for_leader(replica: &mut Replica, cx: &mut Context<'_>, parti
 /// Differs from Kafka: a power loss keeps the flushed batches and possibly some later ones, and the first lost batch
 /// may be torn. Small files, such as the epoch cache and the clean-shutdown marker, are durable as soon as they are
 /// written. On a real disk, any unflushed page can be lost. This can hide records that survive behind a gap, and an
-/// epoch cache or a marker that does not match its log.
+/// epoch cache or a marker that does not match its log. The verdict stands, because recovery ends a segment at its
+/// first invalid batch, and cuts the epoch cache there.
 pub fn on_end(at: ReplicaSide<'_>, cx: &mut Context<'_>, end: End) {
     // A log in a failed directory is neither flushed nor closed.
     let end = if at.replica.has_failed_log && end == End::Clean {
@@ -233,7 +234,8 @@ fn lost_since(partition: Partition, before: &Log, log: &Log) -> Fact {
 ///
 /// Differs from Kafka: after a crash in a search, the high watermark on disk is either current or as old as its last
 /// write. Kafka writes it every 5 seconds, so it can also be a value in between. This can hide a truncation to such a
-/// value, which needs a release before KIP-101 or a log without epochs.
+/// value, which needs a release before KIP-101 or a log without epochs. The verdict stands, because the oldest value
+/// truncates those records, too.
 fn save_or_not(log: &mut Log, cx: &mut Context<'_>, down: bool) {
     let due = !down && cx.config().pace == TimeModel::Free && log.checkpoint_is_due();
     if due && cx.choose(OLD_CHECKPOINT, 2) == 0 {

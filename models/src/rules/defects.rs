@@ -28,8 +28,8 @@ pub use table::{
     MOVED_DIRECTORY, MOVED_ELR, REPLACED_TARGET,
 };
 
-/// Returns the bugs that these rules have but that no search finds under them, each with the switch that opens its race. Each preset
-/// closes these races, because an open one multiplies the states of a search.
+/// Returns the bugs that these rules have but that no run shows under them, each with the switch that opens its race. Each preset
+/// closes these races, because an open one multiplies the states. A search opens those that its faults can reach.
 pub fn behind_closed_races(features: &Features) -> impl Iterator<Item = (&'static str, &'static str)> {
     let words = features.words();
     // Older followers ask for the offset of their truncation in a request of its own, whose response has no high watermark.

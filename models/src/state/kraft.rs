@@ -18,7 +18,8 @@ use crate::terms::ids::{BrokerEpoch, BrokerId, LeaderEpoch, Partition};
 /// State of the controller.
 ///
 /// Differs from Kafka: a single KRaft controller commits instantly and never fails, so use three to study the failure
-/// of a controller. It hides each run in which a decision is reverted or a request reaches a former controller.
+/// of a controller. It hides each run in which a decision is reverted or a request reaches a former controller. The
+/// verdict names this assumption.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct Controller {
     /// Metadata, including the latest decisions.

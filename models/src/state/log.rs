@@ -25,8 +25,9 @@ pub use segments::{LocalSegment, LocalSegments, TextFile};
 
 /// A partition's log on one broker. Kafka: `UnifiedLog`, `LeaderEpochFileCache`.
 ///
-/// Differs from Kafka: in a search, a log is one segment unless it is tiered or the budget `roll` allows more. Without that
-/// budget, this hides `segment-gap`, and can hide other losses at the bounds of segments.
+/// Differs from Kafka: in a search, a log is one segment unless it is tiered or the budget `roll` allows more. Without
+/// that budget, this hides `segment-gap`, and can hide other losses at the bounds of segments. The verdict stands
+/// without `roll`, because `segment-gap` assumes a state of the disk that nobody has seen.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct Log {
     journal: Journal<Batch>,
@@ -48,7 +49,8 @@ pub struct Log {
     ///
     /// Differs from Kafka: the log start offset is written to disk together with the high watermark. Kafka writes it
     /// once a minute. This can hide deleted records that return after a crash. A truncation below the log start offset
-    /// lowers it on disk at once, which hides the first sequence of the loss `kept-log-start`.
+    /// lowers it on disk at once, which hides the first sequence of the loss `kept-log-start`. A search with deleted
+    /// records, unclean elections and a crash is inconclusive.
     saved_start: Offset,
     /// The segments, and the faults of the files. `None` stands for one intact segment.
     segments: Option<Box<LocalSegments>>,
@@ -358,7 +360,8 @@ impl Log {
     /// `UnifiedLog.truncateTo`.
     ///
     /// Differs from Kafka: after a truncation inside a batch, the log ends with the previous batch. In Kafka it ends at
-    /// the offset of the truncation, after a gap. This can hide a replica that lacks the records in that gap.
+    /// the offset of the truncation, after a gap. This can hide a replica that lacks the records in that gap. The
+    /// verdict stands, because only logs that have diverged before have such a truncation.
     pub fn truncate(&mut self, to: Offset) {
         if to < self.local_base() {
             // The remote records below the target are forgotten with the epoch cache.

@@ -1,9 +1,12 @@
 //! Gives the small cluster of a trial the rules of a user's cluster, and names the parts that it leaves out.
 
+use std::collections::BTreeSet;
+
+use models::config::TimeModel;
 use models::terms::migration::Phase;
 use sim_core::words::truncated_list;
 use sim_formats::scenario::schema::{Control, Scenario};
-use sim_tools::coverage::{self, Gap};
+use sim_tools::coverage::{self, Condition, Gap};
 use sim_tools::deployment::{Instance, Process, Storage};
 use sim_tools::tools::view::TopicView;
 
@@ -44,8 +47,18 @@ pub fn untried(base: &Scenario, topics: &[TopicView]) -> Vec<Gap> {
         .collect()
 }
 
+/// Says why trials with these kinds of faults are no evidence of safety, if they can reach one of the gaps of their input.
+pub fn doubt_of_trials(base: &Scenario, gaps: &BTreeSet<Gap>, tried: &[Condition]) -> Option<String> {
+    let is_met = |condition| match condition {
+        Condition::ZooKeeper | Condition::TieredStorage => base.meets(condition, TimeModel::Free),
+        Condition::FailedDirectory => tried.contains(&condition) && base.log_dirs().len() > 1,
+        _ => tried.contains(&condition),
+    };
+    coverage::why_inconclusive(gaps.iter().filter(|gap| gap.is_within_reach(is_met)))
+}
+
 /// Returns those parts that can lose records in ways of their own, so that the trials are no evidence of safety.
-pub fn untried_mechanisms(base: &Scenario, topics: &[TopicView]) -> Vec<Gap> {
+fn untried_mechanisms(base: &Scenario, topics: &[TopicView]) -> Vec<Gap> {
     let mut gaps = Vec::new();
     let tiered: Vec<&String> = topics
         .iter()

@@ -7,6 +7,7 @@ mod check;
 pub(crate) mod explore;
 mod host;
 pub(crate) mod question;
+mod release;
 mod search;
 
 pub use check::{AcceptedLoss, Checked, Cycles, Reductions, SymbolicExtent, Verdict, check, setup, take_part};

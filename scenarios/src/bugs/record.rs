@@ -11,13 +11,13 @@ use sim_core::words::prose_list;
 use sim_formats::fixes::version::{first_of, last_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::ron_options;
+use sim_tools::coverage::Condition;
 
 use super::affected::{Affected, span};
 use super::card::{Card, Kind, Layer, Releases, Sampling, Tier};
 use super::evidence::Finding;
 use crate::builtin::{BugFolder, FOLDERS};
 use crate::diagnosis::known::{Signature, Status};
-use crate::diagnosis::unmodelled::Condition;
 
 /// Folder of the catalogue in the repository.
 pub const FOLDER: &str = "scenarios/bugs";
@@ -75,7 +75,7 @@ pub struct Record {
     pub in_rules: Option<InRules>,
     /// With a signature, each search goes on past the bug.
     pub signature: Option<Signature>,
-    /// What a scenario must allow for the bug to happen, if the model lacks it. A search then names it as not ruled out.
+    /// What a scenario must allow for the bug to happen, if the model lacks it. A search that finds nothing is then inconclusive.
     #[serde(default)]
     pub unmodelled: Vec<Condition>,
     /// What we have seen of a bug that the newest releases still have.

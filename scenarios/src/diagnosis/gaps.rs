@@ -18,8 +18,10 @@ use sim_formats::build::{ClusterSetup, commands};
 use sim_formats::scenario::event::AdminCommand;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::renamed::current_name;
+use sim_tools::coverage::Condition;
 
-use crate::diagnosis::known::{self, bug_name, unexplained_omissions};
+use crate::diagnosis::known::{bug_name, unexplained_omissions};
+use crate::diagnosis::unmodelled;
 
 /// A mechanism, by the property that is about it and the witness of its use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -226,7 +228,23 @@ fn is_replicated(partition: &PartitionConfig) -> bool {
     partition.hosts.len() > 1
 }
 
-/// Only the name of a release promises its bugs, and all of them need followers.
+/// Returns the scenario with the races of its release that its faults can reach. Returns `None` if it lacks none of them.
+pub fn with_open_races(scenario: &Scenario) -> Option<Scenario> {
+    // The steps of a script or of an earlier run were taken without the races.
+    if !scenario.script.is_empty() || scenario.prelude.is_some() {
+        return None;
+    }
+    let config = sim_formats::build::build(scenario, Some(TimeModel::Free)).ok()?.config;
+    let mut opened = scenario.clone();
+    for gap in closed_races(scenario, &config) {
+        if let Gap::ClosedRace { switch, .. } = gap {
+            assert!(opened.set(switch, "open"), "the table of races names a switch");
+        }
+    }
+    (opened != *scenario).then_some(opened)
+}
+
+/// Only the name of a release promises its bugs, and all of them need followers. A scenario that sets a switch has decided itself.
 fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
     let has_followers = config.partitions.iter().any(is_replicated);
     let brokers = config
@@ -234,9 +252,14 @@ fn closed_races(scenario: &Scenario, config: &Config) -> Vec<Gap> {
         .iter()
         .filter(|_| has_followers && plane(&scenario.preset).is_some());
     let races = brokers.flat_map(|broker| behind_closed_races(&broker.features));
-    // A follower fetches without a broker epoch only after a restart, and that does harm only if a second restart loses records.
-    let can_register = !config.has_zookeeper() && config.can_lose_data() && can_stop_twice(config);
-    let races = races.filter(|(_, switch)| can_register || *switch != "registration_race");
+    let is_reached = |switch: &str| match switch {
+        // A follower fetches without a broker epoch only after a restart, and that does harm only if a second restart loses records.
+        "registration_race" => !config.has_zookeeper() && config.can_lose_data() && can_stop_twice(config),
+        // The end of a process drops the response that it was about to send.
+        "send_race" => scenario.meets(Condition::DeposedLeader, TimeModel::Free),
+        _ => scenario.meets(Condition::LeaderChanges(1), TimeModel::Free),
+    };
+    let races = races.filter(|(_, switch)| is_reached(switch) && !scenario.switches.contains_key(*switch));
     let mut gaps: Vec<Gap> = races.map(|(bug, switch)| Gap::ClosedRace { bug, switch }).collect();
     gaps.sort();
     gaps.dedup();
@@ -292,10 +315,7 @@ impl fmt::Display for Gap {
             }
             Self::ClosedRace { bug, switch } => {
                 let (bug, race) = (bug_name(bug), race_behind(switch));
-                write!(
-                    f,
-                    "the search leaves out {race} (bug {bug}). To include that race, add `--set {switch}=open`"
-                )
+                write!(f, "the search leaves out {race} (bug {bug}), which needs {switch}=open")
             }
             Self::Unmodelled { bug, title } => {
                 write!(f, "this release has the bug {bug}, which the model lacks: {title}")
@@ -324,14 +344,10 @@ impl fmt::Display for Gap {
 
 /// Returns the bugs of the release that fit a scenario, and that no search of the model can find.
 pub fn unmodelled_bugs(scenario: &Scenario) -> impl Iterator<Item = Gap> {
-    let unmodelled = known::all().filter(|known| !known.unmodelled.is_empty());
-    let fitting = unmodelled.filter(|known| known.unmodelled.iter().all(|condition| condition.is_met(scenario)));
-    fitting
-        .filter(|known| known.is_in_release(scenario))
-        .map(|known| Gap::Unmodelled {
-            bug: &known.name,
-            title: &known.title,
-        })
+    unmodelled::bugs(scenario).map(|known| Gap::Unmodelled {
+        bug: &known.name,
+        title: &known.title,
+    })
 }
 
 /// Whether faults of a scenario cause timeouts, which the model alone charges to the fault budget.

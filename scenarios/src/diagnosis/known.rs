@@ -11,9 +11,9 @@ use sim_formats::scenario::changes::{switch_in, switch_of};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::names::switch_value;
 use sim_formats::scenario::schema::{Omission, Scenario};
+use sim_tools::coverage::Condition;
 
 use crate::diagnosis::mark::Mark;
-use crate::diagnosis::unmodelled::Condition;
 
 static CATALOGUE: LazyLock<Vec<Known>> =
     LazyLock::new(|| ron::from_str(include_str!("known.ron")).expect("a test has written this file"));
@@ -61,6 +61,9 @@ pub struct Known {
     /// What a scenario must allow for this bug to happen, if the model lacks it.
     #[serde(default, skip_serializing)]
     pub unmodelled: Vec<Condition>,
+    /// The first release of each line that has the fix, if the model lacks the bug.
+    #[serde(default, skip_serializing)]
+    pub patched_in: Vec<String>,
 }
 
 /// Whether Kafka means to behave like this.

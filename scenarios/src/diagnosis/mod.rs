@@ -9,7 +9,7 @@
 //! | [`case`], [`mark`], [`skips`], [`small`] | a violation with its scenario, the events of its trace, and the scenario that has only these |
 //! | [`attribution`], `ranking`, `repeatable`, [`judge`] | a shrunk violation with the known bug that it shows |
 //! | [`search`], [`remaining`] | a bounded search that goes on past known defects |
-//! | [`assumptions`], [`gaps`], `unmodelled`, [`witnesses`], [`within_reach`] | what a search without a violation has not exercised |
+//! | [`assumptions`], [`gaps`], [`unmodelled`], [`witnesses`], [`within_reach`] | what a search without a violation has not exercised |
 //! | [`kinds`], `roles` | small clusters that stand for a large one, and the steps of one cluster in another |
 //! | `triage` | the seeds of `sim explore`, which go on past them, too |
 //! | [`cause`] | the rules that cause a violation |
@@ -37,6 +37,6 @@ pub mod small;
 pub mod survey;
 pub mod sweep;
 pub(crate) mod triage;
-pub(crate) mod unmodelled;
+pub mod unmodelled;
 pub mod within_reach;
 pub mod witnesses;

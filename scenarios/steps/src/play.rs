@@ -94,10 +94,11 @@ impl Steps {
         if played.obstacle.as_ref().is_some_and(|it| self.may_lack_write(it)) {
             played = play(true)?;
         }
-        // A stored run of a harm keeps passing, because it calls nothing safe. The first line of its answer names the settings.
+        // A stored run of a harm keeps passing, because it calls nothing safe.
         let only_shows_harm = self.is_about_harm() && played.all_states.is_none();
         if played.verdict == Verdict::AsExpected && !only_shows_harm {
-            played.not_modelled = scenario.gaps().into_iter().map(|gap| gap.name).collect();
+            let gaps = played.trace.scenario.gaps_within_reach(TimeModel::Free);
+            played.not_modelled = gaps.into_iter().map(|gap| gap.name).collect();
         }
         if self.lacks_directory_timeout(&Stage::new(&built), &played) {
             played.not_modelled.push("log.dir.failure.timeout.ms".to_owned());

@@ -47,6 +47,11 @@ fn known_row(record: &Record) -> String {
         let marks = Vec::from_iter(&signature.marks);
         format!("(properties: {:?}, marks: {marks:?})", signature.properties)
     });
+    let patched_in = if record.unmodelled.is_empty() {
+        &[]
+    } else {
+        record.fixed_in()
+    };
     let fields = [
         format!("name: {:?}", name(record)),
         format!("folder: {:?}", record.short_name.as_ref().map(|_| record.name)),
@@ -64,6 +69,7 @@ fn known_row(record: &Record) -> String {
             signature.map_or("None".to_owned(), |text| format!("Some({text})"))
         ),
         format!("unmodelled: {:?}", record.unmodelled),
+        format!("patched_in: {patched_in:?}"),
     ];
     let is_default = |field: &&String| [": None", ": []", ": false"].iter().any(|end| field.ends_with(end));
     let given = Vec::from_iter(fields.iter().filter(|field| !is_default(field)).cloned());

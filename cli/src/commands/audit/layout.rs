@@ -176,9 +176,7 @@ fn of_containers(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError>
     let mixed_voters = take_mixed_voters(&mut imported.scenario);
     check(&imported.scenario, given, "nothing was audited")?;
     call.out.gaps.extend(imported.scenario.gaps());
-    let doubts = files.doubts();
-    let is_in_doubt = !doubts.is_empty() || !files.unread().is_empty();
-    call.out.gaps.extend(doubts);
+    call.out.gaps.extend(files.doubts());
     // A release without a preset of its own gets the same rules and the same notice as with `--release`.
     if call.settings.named_preset().is_none() {
         let release = sim_advisor::rules::release_in(&files);
@@ -189,7 +187,6 @@ fn of_containers(call: &mut Call<'_>, args: &Audit) -> Result<Layout, CallError>
     let mut layout = of_scenario(args, base)?;
     layout.cluster.voters = mixed_voters;
     layout.is_of_containers = true;
-    layout.is_in_doubt = is_in_doubt;
     layout.unread = files.unread().to_vec();
     layout.ignored = imported.ignored;
     layout.assumed = imported.assumed;
@@ -234,7 +231,6 @@ fn of_topics(args: &Audit, base: Scenario, topics: Vec<TopicView>) -> Result<Lay
         ignored: Vec::new(),
         ignored_unclean: None,
         is_of_containers: false,
-        is_in_doubt: false,
     })
 }
 

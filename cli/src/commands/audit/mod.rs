@@ -13,6 +13,7 @@ use sim_advisor::audit::{Change, Condition, Effects, Group, Question, Release, a
 use sim_advisor::survival::{Cluster, Reassignment, Survival};
 use sim_text::input::diagnostic::Kind;
 use sim_tools::command::tools::values::Plan;
+use sim_tools::coverage::Condition::{CleanStop, FailedDirectory, LostData};
 use sim_tools::coverage::Gap;
 
 use super::Call;
@@ -53,7 +54,9 @@ pub fn run(call: &mut Call<'_>, args: &Audit) -> CommandResult {
     let release = Release::of(&cluster.base)?;
     let survival = Survival::of(cluster)?;
     let answered = answer_questions(call, args, &layout, cluster.groups(), single.brokers.len())?;
+    let tried = [CleanStop, LostData, FailedDirectory];
     let mut audited = AuditReport {
+        not_modelled: sim_advisor::rules::doubt_of_trials(&cluster.base, &call.out.gaps, &tried),
         doubt: evidence.doubt(),
         args,
         release_flag: call

@@ -19,8 +19,6 @@ pub(super) struct Layout {
     pub(super) implied: Implied,
     /// A sentence for each file that the input names, and that was not read.
     pub(super) unread: Vec<String>,
-    /// Whether a file was not read, or a container has a part that can make the answer wrong.
-    pub(super) is_in_doubt: bool,
     /// What the import of containers has assumed, and the values in them that Kafka does not use.
     pub(super) assumed: Vec<String>,
     pub(super) ignored: Vec<String>,
@@ -63,6 +61,8 @@ pub(super) struct AuditReport<'a> {
     pub(super) args: &'a Audit,
     /// Why the files of the cluster, or the running cluster, allow no all-clear.
     pub(super) doubt: Option<&'static str>,
+    /// The parts of the input that the model lacks and that the trials can reach, as a reason for the verdict.
+    pub(super) not_modelled: Option<String>,
     /// ` --release NAME` if the user has named one.
     pub(super) release_flag: String,
     pub(super) layout: Layout,
@@ -143,7 +143,8 @@ impl AuditReport<'_> {
 
         let (findings, problems) = (self.findings(verdict, of_failures), self.problems_of_input());
         let mut sentences = if verdict == Verdict::Inconclusive {
-            let reason = self.reason_for_doubt().filter(|_| problems.is_empty());
+            let reason = self.reason_for_doubt();
+            let reason = reason.filter(|_| problems.is_empty() || self.not_modelled.is_some());
             [
                 Vec::from_iter(reason.map(|reason| format!("{reason}."))),
                 problems,

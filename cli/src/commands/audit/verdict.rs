@@ -2,7 +2,6 @@
 
 use checker::properties::Harm;
 use scenarios::diagnosis::answer::{Cause, Exit, Verdict};
-use sim_advisor::rules::untried_mechanisms;
 use sim_advisor::survival::Reassignment;
 use sim_formats::scenario::schema::FailOn;
 
@@ -45,14 +44,15 @@ impl AuditReport<'_> {
     }
 
     /// Says why the trials are no evidence of safety.
-    pub(super) fn reason_for_doubt(&self) -> Option<&'static str> {
-        let cluster = &self.layout.cluster;
+    pub(super) fn reason_for_doubt(&self) -> Option<&str> {
         if interrupt::is_requested() {
             Some("the audit was interrupted")
         } else if self.single.names.is_empty() {
             Some("no failure was tried")
-        } else if self.layout.is_in_doubt || !untried_mechanisms(&cluster.base, &cluster.topics).is_empty() {
-            Some("the parts that are not modelled can lose records in ways that were not tried")
+        } else if let Some(reason) = &self.not_modelled {
+            Some(reason)
+        } else if !self.layout.unread.is_empty() {
+            Some("a part of the input was not read")
         } else if self.survival.has_untried_disks() {
             Some("one failure can take the disks of a majority of the voters")
         } else {

@@ -11,6 +11,7 @@ use sim_advisor::plan::restart::{
     Change, Plan, Proof, Reason, Request, fewest_in_sync, plan, prove, triggered_defects,
 };
 use sim_core::words::{counted, grouped, truncated_list};
+use sim_tools::coverage::Condition;
 
 use super::cluster::{PlanInput, of_snapshot, read};
 use crate::args::Restart;
@@ -73,9 +74,8 @@ pub fn run(call: &mut Call<'_>, args: &Restart) -> CommandResult {
     };
     let plan = plan(&layout, &request);
     let proof = prove(&given.base, &layout, &plan)?;
-    let is_partial = !sim_advisor::rules::untried_mechanisms(&given.base, &given.topics).is_empty();
-    let doubt = is_partial.then_some("the plan was not tested with the parts that are not modelled");
-    let (verdict, summary) = judge(&layout, &plan, &proof, doubt.or(evidence.doubt()));
+    let doubt = sim_advisor::rules::doubt_of_trials(&given.base, &call.out.gaps, &[Condition::CleanStop]);
+    let (verdict, summary) = judge(&layout, &plan, &proof, doubt.as_deref().or(evidence.doubt()));
     let planned = RestartReport {
         verdict,
         summary,

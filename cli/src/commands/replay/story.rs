@@ -85,10 +85,7 @@ fn cluster(scenario: &Scenario, bug: Option<&Record>) -> String {
     };
     let text = phrases::cluster(&unchanged);
     if !bug.fix.contains_key(switch) {
-        return format!(
-            "{text}. It has a race that the model leaves out by default: {}",
-            race_behind(switch)
-        );
+        return format!("{text}. It needs a race between two threads: {}", race_behind(switch));
     }
     let release = bug.affects.last().map(|range| range.newest()).unwrap_or_default();
     let modelled = line_of(&scenario.preset).filter(|_| plane(&scenario.preset).is_some());

@@ -48,7 +48,8 @@ impl Rules {
     /// 3.8.5.
     ///
     /// Differs from Kafka: ZooKeeper servers behave like 3.8.4 under every release, although older ones lose more data
-    /// (ZOOKEEPER-2845, -3104, -3911 and -4646).
+    /// (ZOOKEEPER-2845, -3104, -3911 and -4646). Before Kafka 3.0, a search with `protocol: Zab` and a power loss is
+    /// inconclusive.
     pub const SHIPPED: Rules = Rules {
         epoch_after_history: Switch::Off,
         ..Rules::ALL_ON

@@ -290,8 +290,9 @@ impl ControllerSide<'_> {
     /// Whether the registration of an earlier process can replace a newer one. Kafka cannot tell which of two incarnation ids is
     /// the newer, so only a session protects a registration (the finding `late-registration`).
     ///
-    /// Differs from Kafka: with a quorum of controllers and in a migration, the controller ignores the registration of an
-    /// earlier process of a broker. This hides `late-registration` there, which a single controller shows.
+    /// Differs from Kafka: with a quorum of controllers and in a migration, the controller ignores the registration of
+    /// an earlier process of a broker. This hides `late-registration` there, which a single controller shows. Such a
+    /// search with the fault `late` and two restarts is inconclusive.
     fn accepts_late_registration(&self, cx: &Context<'_>) -> bool {
         cx.config().has_single_controller() && !self.rules(cx).registration_order().is_on()
     }

@@ -179,7 +179,7 @@ impl LogFiles {
     ///
     /// Differs from Kafka: only the leader applies the limits of retention, and followers delete the segments below its
     /// log start offset. In Kafka, each replica applies them. This can hide a new leader that has deleted more than its
-    /// predecessor.
+    /// predecessor. The verdict stands, because those records are beyond their retention.
     pub fn run(&mut self, task: Task, now: i64, standing: Standing, settings: &LogSettings) -> Option<Cleaned> {
         match task {
             Task::Compaction => {

@@ -127,9 +127,10 @@ impl Log {
     /// Differs from Kafka: a read of a tiered log with intact files goes on in the next segment. Kafka needs another fetch for
     /// that. This hides no run, because a search can also limit each response to one batch.
     ///
-    /// Differs from Kafka: a read leaves a high watermark or the end of a follower at an offset that the files lack. Kafka moves both
-    /// to the base offset of the next batch. This can hide a loss: if that offset is raised, a follower joins the ISR without its
-    /// records, or the leader acknowledges writes alone.
+    /// Differs from Kafka: a read leaves a high watermark or the end of a follower at an offset that the files lack.
+    /// Kafka moves both to the base offset of the next batch. This can hide a loss: if that offset is raised, a
+    /// follower joins the ISR without its records, or the leader acknowledges writes alone. A search that shortens or
+    /// removes the files of a replica is inconclusive.
     ///
     /// # Errors
     /// If the search for the first batch meets a zeroed header.

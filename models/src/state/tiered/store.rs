@@ -22,8 +22,10 @@ pub struct StoredSegment {
 
 /// The remote state of a partition. A deposed leader is not fenced here.
 ///
-/// Differs from Kafka: `__remote_log_metadata` is one list that is always available and loses nothing. Each broker reads it at a
-/// time of its own, but gets all new events at once. In Kafka it is an ordinary topic, which can be offline or lose records.
+/// Differs from Kafka: `__remote_log_metadata` is one list that is always available and loses nothing. Each broker
+/// reads it at a time of its own, but gets all new events at once. In Kafka it is an ordinary topic, which can be
+/// offline or lose records. A search whose faults can destroy all copies of its records is inconclusive, and so are
+/// settings that keep fewer.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct RemoteStore {
     /// The newest topic of this name that has used the store.

@@ -148,7 +148,8 @@ fn wipe(config: &Config, offer: Offer<Kafka>, id: BrokerId) -> Offer<Kafka> {
 ///
 /// Differs from Kafka: a broker loads all its logs in one step, and a stop before that step counts as a stop during
 /// recovery. Kafka's recovery can be interrupted anywhere. This can hide a loss by a crash between the truncation of a
-/// segment and that of its epoch cache, or between two logs.
+/// segment and that of its epoch cache, or between two logs. The verdict stands, because the next start repeats the
+/// recovery, and we know no such loss.
 fn stops_while_loading(config: &Config, id: BrokerId, life: &Life) -> bool {
     let releases = &config.releases;
     let has_fix = |release| releases.rules(release, &releases.levels).marker_after_loading.is_on();
@@ -160,8 +161,9 @@ fn stops_while_loading(config: &Config, id: BrokerId, life: &Life) -> bool {
 /// Whether a broker that has not been unfenced yet ends without a clean shutdown marker when it is stopped.
 /// `BrokerServer.shutdown` returns at once until `BrokerServer.startup` has ended.
 ///
-/// Differs from Kafka: in a migration, a KRaft broker that is stopped before it is unfenced shuts down cleanly. Kafka's process
-/// ends as if it were killed. This can hide a loss from a scenario that has the fault `stop`, but not `kill`.
+/// Differs from Kafka: in a migration, a KRaft broker that is stopped before it is unfenced shuts down cleanly. Kafka's
+/// process ends as if it were killed. This can hide a loss from a scenario that has the fault `stop`, but not `kill`.
+/// Such a search is inconclusive.
 fn stops_uncleanly_during_start(config: &Config) -> bool {
     !config.has_zookeeper()
 }

@@ -23,8 +23,8 @@ impl Config {
     /// Returns the events of single nodes and links that a combined event, such as that of a rack, consists of. Any other event
     /// is its own only part.
     ///
-    /// Differs from Kafka: in a search, no ZooKeeper server fails with its rack. This hides the loss of the metadata together with a
-    /// majority of the servers.
+    /// Differs from Kafka: in a search, no ZooKeeper server fails with its rack. This hides the loss of the metadata
+    /// together with a majority of the servers. A search that can destroy a rack with such a majority is inconclusive.
     pub fn parts_of(&self, event: Event) -> Vec<Event> {
         let of_process = |member: &Node| match (*member, event) {
             (Node::Broker(id), Event::WipeRack(_)) => alloc::vec![Event::Wipe(id)],

@@ -3,6 +3,7 @@
 //! Differs from Kafka: a broker handles each input atomically. For example, a follower appends records, updates its
 //! high watermark and sends its next fetch in one step. No crash can separate them, whereas Kafka's threads can be
 //! interrupted anywhere. This can hide any race between threads that has no switch, such as the loss `stalled-produce`.
+//! A search with the conditions of that loss is inconclusive.
 
 mod disks;
 mod ensemble;

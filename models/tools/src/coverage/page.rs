@@ -1,12 +1,14 @@
 //! Prints the table as the lists of the manual.
 
+use sim_core::words::prose_list;
+
 use super::row::{Class, Owner, Row};
 use super::table::TABLE;
 
 /// Returns one section in Markdown for each class that is not modelled.
 pub fn markdown() -> String {
     let sections = [
-        (Class::Warned, "Able to change an answer", "the model lacks"),
+        (Class::Warned, "Able to make an answer worse", "the model lacks"),
         (
             Class::Refused,
             "Refused in scenarios and commands",
@@ -16,7 +18,12 @@ pub fn markdown() -> String {
     ];
     let section = |(class, title, column): (Class, &str, &str)| {
         let rows: String = TABLE.iter().filter(|row| row.class == class).map(line).collect();
-        format!("## {title}\n\n| of | names | {column} |\n|---|---|---|\n{rows}")
+        let heading = if class == Class::Harmless {
+            format!("| of | names | {column} |\n|---|---|---|")
+        } else {
+            format!("| of | names | {column} | INCONCLUSIVE with |\n|---|---|---|---|")
+        };
+        format!("## {title}\n\n{heading}\n{rows}")
     };
     sections.map(section).join("\n")
 }
@@ -31,10 +38,21 @@ fn line(row: &Row) -> String {
         Owner::File => "file",
     };
     let name = |entry: &&str| match entry.split_once("!=") {
-        Some((name, values)) => format!("`{name}` unless {}", values.replace('|', " or ")),
+        Some((name, values)) => format!(
+            "`{name}` unless {}",
+            values.replace('|', " or ").replace("..", " or more")
+        ),
         None if row.owner == Owner::File => (*entry).to_owned(),
         None => format!("`{}`", entry.trim_end_matches(['=', '?'])),
     };
     let names: Vec<String> = row.names.iter().map(name).collect();
-    format!("| {owner} | {} | {} |\n", names.join(", "), row.reason)
+    let cells = format!("| {owner} | {} | {} |", names.join(", "), row.reason);
+    let conditions = match row.worse_with {
+        _ if row.class == Class::Harmless => return format!("{cells}\n"),
+        _ if row.class == Class::Refused && row.owner == Owner::Flag => "-".to_owned(),
+        None => "no question".to_owned(),
+        Some([]) => "any question".to_owned(),
+        Some(conditions) => prose_list(conditions.iter().map(|condition| condition.text()), "and"),
+    };
+    format!("{cells} {conditions} |\n")
 }

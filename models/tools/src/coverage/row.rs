@@ -1,5 +1,7 @@
 //! A row of the table: some names, and what the simulator does with them.
 
+use super::condition::Condition;
+
 /// The kind of thing that a name belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Owner {
@@ -24,9 +26,9 @@ pub enum Class {
     Modelled,
     /// The same, but it describes the nodes. A scenario has fields for it instead of `settings`.
     Structure,
-    /// It is not modelled, and cannot change an answer.
+    /// It is not modelled, and cannot make an answer worse.
     Harmless,
-    /// It is not modelled, and can change an answer. The answer names it first.
+    /// It is not modelled, and can make an answer worse, so an answer without damage is inconclusive.
     Warned,
     /// The same, but scenarios and commands refuse it, as they did in each release. Files of a real cluster can still have it.
     Refused,
@@ -39,13 +41,33 @@ pub struct Row {
     pub class: Class,
     /// Why the names are harmless, or what the model lacks. For a refused flag: the way that works.
     pub reason: &'static str,
-    /// A setting that ends in `*` is a prefix, and `name!=a|b` is harmless with the values `a` and `b`.
+    /// A setting that ends in `*` is a prefix, and `name!=a|b` is harmless with the values `a` and `b`. `name!=3..` is harmless
+    /// with 3 or more.
     ///
     /// A flag that ends in `=` has a value, and `=?` an optional one. The tool `*` stands for all tools.
     pub names: &'static [&'static str],
+    /// What a question must have before an answer that ignores the names can be too good. `None` if it never is.
+    pub worse_with: Option<&'static [Condition]>,
 }
 
 impl Row {
+    /// Limits the questions to which its names matter.
+    pub(super) const fn only_with(mut self, conditions: &'static [Condition]) -> Self {
+        self.worse_with = Some(conditions);
+        self
+    }
+
+    /// Says that Kafka keeps at least the records that the model keeps.
+    pub(super) const fn never_worse(mut self) -> Self {
+        self.worse_with = None;
+        self
+    }
+
+    /// Returns true if the model lacks its names, and they can make some answer worse.
+    pub(super) fn is_gap(&self) -> bool {
+        matches!(self.class, Class::Warned | Class::Refused) && self.worse_with.is_some()
+    }
+
     /// Returns the harmless values of a name, separated by `|`. Returns `None` if the row does not have the name.
     pub(super) fn harmless_values(&self, name: &str) -> Option<&'static str> {
         self.names.iter().find_map(|entry| {

@@ -1,5 +1,9 @@
 //! The one table of all settings, flags and parts of files.
 
+use super::condition::Condition::{
+    CleanStop, Clock, CommittedOffsets, DamagedFile, FailedDirectory, LostData, RecordsDeleted, TieredStorage,
+    TopicDeleted, Transactions, ZooKeeper,
+};
 use super::row::Class::{Harmless, Modelled, Refused, Structure, Warned};
 use super::row::Owner::{Broker, Consumer, File, Flag, Producer, Topic};
 use super::row::{Class, Owner, Row};
@@ -7,8 +11,8 @@ use super::row::{Class, Owner, Row};
 /// The first row with a name counts. [`Row::names`] explains `*`, `!=`, `=` and `?`.
 #[rustfmt::skip] // Keeps several names on a line.
 pub const TABLE: &[Row] = &[
-    row(Topic, Warned, "a flush after several records", &[
-        "flush.messages!=1|max|9223372036854775807",
+    row(Topic, Harmless, "a flush only keeps more records, and a fault can come before it", &[
+        "flush.messages!=1|max|9223372036854775807", "flush.ms",
     ]),
     row(Topic, Modelled, "", &[
         "cleanup.policy", "delete.retention.ms", "file.delete.delay.ms", "flush.messages",
@@ -21,23 +25,18 @@ pub const TABLE: &[Row] = &[
     ]),
     row(Topic, Warned, "delayed uploads to the remote store", &[
         "remote.copy.lag.bytes!=-1", "remote.copy.lag.ms!=0",
-    ]),
-    row(Topic, Warned, "a flush by time", &[
-        "flush.ms!=max|9223372036854775807",
-    ]),
-    row(Topic, Warned, "the size of compressed batches", &[
-        "compression.type!=producer|uncompressed",
+    ]).only_with(&[TieredStorage, Clock]),
+    row(Topic, Harmless, "the model counts the size of a batch without compression", &[
+        "compression.type",
     ]),
     row(Topic, Refused, "timestamps of records", &[
         "message.timestamp.type!=CreateTime",
+    ]).never_worse(),
+    row(Topic, Harmless, "Kafka then refuses a write, and so does not acknowledge it", &[
+        "message.timestamp.after.max.ms", "message.timestamp.before.max.ms", "message.timestamp.difference.max.ms",
     ]),
-    row(Topic, Warned, "timestamps of records", &[
-        "message.timestamp.after.max.ms!=3600000|max|9223372036854775807",
-        "message.timestamp.before.max.ms!=max|9223372036854775807",
-        "message.timestamp.difference.max.ms!=max|9223372036854775807",
-    ]),
-    row(Topic, Warned, "a random age of segments", &[
-        "segment.jitter.ms!=0",
+    row(Topic, Harmless, "retention keeps its limits with segments of any age", &[
+        "segment.jitter.ms",
     ]),
     row(Topic, Harmless, "it only tunes the format of files and responses", &[
         "compression.gzip.level", "compression.lz4.level", "compression.zstd.level", "max.decompressed.message.bytes",
@@ -73,45 +72,63 @@ pub const TABLE: &[Row] = &[
     row(Broker, Refused, "the migration from ZooKeeper to KRaft", &[
         "zookeeper.metadata.migration.enable!=false",
     ]),
+    row(Broker, Warned, "lost copies of the metadata of remote segments", &[
+        "*remote.log.metadata.topic.min.isr!=2..", "*remote.log.metadata.topic.replication.factor!=3..",
+    ]).only_with(&[TieredStorage, LostData]),
+    row(Broker, Warned, "expired metadata of remote segments", &[
+        "*remote.log.metadata.topic.retention.ms!=-1",
+    ]).only_with(&[TieredStorage]),
     row(Broker, Harmless, "it only tunes tiered storage or the migration, which another setting enables", &[
         "remote.fetch.*", "remote.list.*", "remote.log.*", "rlmm.*", "rsm.*", "zookeeper.metadata.migration.*",
     ]),
     row(Broker, Refused, "fetches that wait for more bytes", &[
         "replica.fetch.min.bytes!=1",
-    ]),
+    ]).only_with(&[Clock]),
     row(Broker, Refused, "brokers that refuse to delete topics", &[
         "delete.topic.enable!=true",
-    ]),
+    ]).only_with(&[TopicDeleted]),
     row(Broker, Refused, "brokers that do not compact", &[
         "log.cleaner.enable!=true",
-    ]),
+    ]).never_worse(),
     row(Broker, Refused, "eligible leader replicas before 4.0", &[
         "eligible.leader.replicas.enable!=false",
     ]),
     row(Broker, Refused, "the time until a failed log directory stops its broker", &[
         "log.dir.failure.timeout.ms!=30000",
-    ]),
+    ]).only_with(&[FailedDirectory]),
     row(Broker, Refused, "the checkpoint of log start offsets", &[
         "log.flush.start.offset.checkpoint.interval.ms!=60000",
-    ]),
+    ]).only_with(&[RecordsDeleted]),
     row(Broker, Warned, "other rules of the controlled shutdown", &[
-        "controlled.shutdown.enable!=true", "controlled.shutdown.max.retries!=3",
-    ]),
+        "controlled.shutdown.enable!=true",
+    ]).only_with(&[CleanStop]),
+    row(Broker, Warned, "fewer attempts of a controlled shutdown", &[
+        "controlled.shutdown.max.retries!=3..",
+    ]).only_with(&[CleanStop, ZooKeeper]),
+    row(Broker, Warned, "commits of offsets that are not replicated", &[
+        "offsets.commit.required.acks!=-1",
+    ]).only_with(&[CommittedOffsets]),
+    row(Broker, Warned, "members that a full group refuses", &[
+        "group.consumer.max.size!=2147483647", "group.max.size!=2147483647",
+    ]).only_with(&[CommittedOffsets]),
+    row(Broker, Warned, "brokers that do not verify transactions", &[
+        "transaction.partition.verification.enable!=true",
+    ]).only_with(&[Transactions]),
     row(Broker, Warned, "other timeouts of the quorum", &[
         "controller.quorum.election.backoff.max.ms!=1000", "controller.quorum.election.timeout.ms!=1000",
         "controller.quorum.fetch.timeout.ms!=2000", "controller.quorum.request.timeout.ms!=2000",
         "controller.quorum.retry.backoff.ms!=20", "metadata.max.idle.interval.ms!=500",
-    ]),
+    ]).only_with(&[Clock]),
     row(Broker, Warned, "other timeouts of brokers", &[
         "controller.socket.timeout.ms!=30000", "initial.broker.registration.timeout.ms!=60000",
         "replica.socket.timeout.ms!=30000", "request.timeout.ms!=30000",
         "zookeeper.connection.timeout.ms!=6000|18000",
-    ]),
+    ]).only_with(&[Clock]),
     row(Broker, Warned, "a threshold for the preferred leader election", &[
         "leader.imbalance.per.broker.percentage!=10",
-    ]),
-    row(Broker, Warned, "a flush by time", &[
-        "log.flush.scheduler.interval.ms!=max|9223372036854775807",
+    ]).only_with(&[Clock]),
+    row(Broker, Harmless, "a flush only keeps more records, and a fault can come before it", &[
+        "log.flush.scheduler.interval.ms",
     ]),
     row(Broker, Modelled, "the throttle of moves between log directories", &[
         "alter.log.dirs.replication.quota.window.num", "alter.log.dirs.replication.quota.window.size.seconds",
@@ -120,8 +137,12 @@ pub const TABLE: &[Row] = &[
     row(Broker, Modelled, "controllers that join the quorum by themselves", &[
         "controller.quorum.auto.join.enable",
     ]),
-    row(Broker, Warned, "denied requests", &[
-        "authorizer.class.name",
+    row(Broker, Harmless, "it only refuses or slows down the requests of clients", &[
+        "alter.config.policy.class.name", "authorizer.class.name", "client.quota.callback.class",
+        "connection.failed.authentication.delay.ms", "controller.quota.window.*", "create.topic.policy.class.name",
+        "fetch.max.bytes", "group.consumer.assignors", "group.consumer.max.heartbeat.interval.ms",
+        "group.consumer.max.session.timeout.ms", "group.consumer.min.*", "group.coordinator.rebalance.protocols",
+        "max.request.partition.size.limit", "offset.metadata.max.bytes", "offsets.commit.timeout.ms", "quota.*",
     ]),
     row(Broker, Harmless, "addresses and names", &[
         "advertised.*", "broker.id.generation.enable", "cluster.id", "control.plane.listener.name",
@@ -134,6 +155,7 @@ pub const TABLE: &[Row] = &[
     ]),
     row(Broker, Harmless, "threads, buffers and connections never run short", &[
         "background.threads", "connections.*", "controller.quorum.append.linger.ms", "fetch.purgatory.*",
+        "delete.records.purgatory.*", "group.coordinator.append.linger.ms", "group.coordinator.threads",
         "log.cleaner.dedupe.buffer.size", "log.cleaner.io.*", "log.cleaner.threads", "max.connection*",
         "max.incremental.fetch.session.cache.slots", "num.io.threads", "num.network.threads",
         "num.recovery.threads.per.data.dir", "num.replica.alter.log.dirs.threads", "num.replica.fetchers",
@@ -143,7 +165,7 @@ pub const TABLE: &[Row] = &[
     row(Broker, Harmless, "it only changes internal files, or the time to load them", &[
         "log.flush.offset.checkpoint.interval.ms", "metadata.log.max.*", "metadata.log.segment.*",
         "metadata.max.retention.*", "offsets.topic.compression.codec", "offsets.topic.segment.bytes",
-        "transaction.state.log.segment.bytes",
+        "producer.id.expiration.check.interval.ms", "transaction.state.log.segment.bytes", "zookeeper.sync.time.ms",
     ]),
     row(Broker, Harmless, "metrics, logging and the JVM", &[
         "auto.include.jmx.reporter", "confluent.license*", "confluent.metrics.*", "confluent.support.*", "heap.opts",
@@ -153,33 +175,50 @@ pub const TABLE: &[Row] = &[
         "group.share.*", "group.streams.*", "share.coordinator.*",
     ]),
     row(Producer, Modelled, "", &[
-        "acks", "batch.num.messages", "batch.size", "bootstrap.servers", "client.id", "delivery.timeout.ms",
-        "enable.idempotence", "linger.ms", "max.block.ms", "max.in.flight", "max.in.flight.requests.per.connection",
-        "message.timeout.ms", "metadata.max.age.ms", "partitioner", "partitioner.class", "partitioner.ignore.keys",
-        "queue.buffering.max.ms", "request.timeout.ms", "retries", "retry.backoff.max.ms", "retry.backoff.ms",
-        "sticky.partitioning.linger.ms", "topic.metadata.refresh.interval.ms",
+        "acks", "bootstrap.servers", "client.id", "enable.idempotence", "max.in.flight",
+        "max.in.flight.requests.per.connection", "retries",
     ]),
-    row(Producer, Warned, "the size of compressed batches", &[
-        "compression.codec!=none", "compression.type!=none",
+    row(Producer, Modelled, "", &[
+        "batch.num.messages", "batch.size", "delivery.timeout.ms", "linger.ms", "max.block.ms", "message.timeout.ms",
+        "metadata.max.age.ms", "partitioner", "partitioner.class", "partitioner.ignore.keys", "queue.buffering.max.ms",
+        "request.timeout.ms", "retry.backoff.max.ms", "retry.backoff.ms", "sticky.partitioning.linger.ms",
+        "topic.metadata.refresh.interval.ms",
+    ]).only_with(&[Clock]),
+    row(Producer, Harmless, "the model counts the size of a batch without compression", &[
+        "compression.*",
     ]),
-    row(Producer, Warned, "a full buffer or request", &[
-        "buffer.memory!=33554432", "max.request.size!=1048576",
+    row(Producer, Harmless, "the producer then fails a send, and so does not acknowledge it", &[
+        "buffer.memory", "max.request.size",
+    ]),
+    row(Producer, Harmless, "it only tunes connections, or the choice of a partition", &[
+        "connections.max.idle.ms", "enable.metrics.push", "interceptor.classes", "metadata.max.idle.ms",
+        "metadata.recovery.*", "partitioner.adaptive.partitioning.enable", "partitioner.availability.timeout.ms",
+        "reconnect.backoff.*", "socket.connection.setup.*",
     ]),
     row(Consumer, Modelled, "", &[
-        "auto.commit.interval.ms", "auto.offset.reset", "bootstrap.servers", "client.id", "client.rack",
-        "enable.auto.commit", "group.id", "group.instance.id", "group.protocol", "group.remote.assignor",
-        "heartbeat.interval.ms", "isolation.level", "max.poll.interval.ms", "metadata.max.age.ms",
-        "partition.assignment.strategy", "session.timeout.ms", "topic.metadata.refresh.interval.ms",
+        "auto.offset.reset", "bootstrap.servers", "client.id", "client.rack", "enable.auto.commit", "group.id",
+        "group.instance.id", "group.protocol", "group.remote.assignor", "isolation.level",
+        "partition.assignment.strategy",
     ]),
-    row(Consumer, Warned, "other waits and sizes of reads", &[
-        "fetch.max.wait.ms!=500", "fetch.min.bytes!=1", "max.poll.records!=500",
+    row(Consumer, Modelled, "", &[
+        "auto.commit.interval.ms", "heartbeat.interval.ms", "max.poll.interval.ms", "metadata.max.age.ms",
+        "session.timeout.ms", "topic.metadata.refresh.interval.ms",
+    ]).only_with(&[Clock]),
+    row(Consumer, Warned, "a consumer that accepts damaged batches", &[
+        "check.crcs!=true",
+    ]).only_with(&[DamagedFile]),
+    row(Consumer, Harmless, "it only tunes connections, or the size and the time of a read", &[
+        "allow.auto.create.topics", "connections.max.idle.ms", "default.api.timeout.ms", "enable.metrics.push",
+        "exclude.internal.topics", "fetch.max.bytes", "fetch.max.wait.ms", "fetch.min.bytes", "interceptor.classes",
+        "max.partition.fetch.bytes", "max.poll.records", "metadata.recovery.*", "reconnect.backoff.*",
+        "request.timeout.ms", "retry.backoff.*", "socket.connection.setup.*",
     ]),
     row(Producer, Harmless, "records are texts, and all connections count as authenticated", &[
         "client.dns.lookup", "key.serializer", "metric*", "receive.buffer.bytes", "sasl.*", "schema.registry.*",
         "security.*", "send.buffer.bytes", "ssl.*", "value.serializer",
     ]),
     row(Consumer, Harmless, "records are texts, and all connections count as authenticated", &[
-        "check.crcs", "client.dns.lookup", "key.deserializer", "metric*", "receive.buffer.bytes", "sasl.*",
+        "client.dns.lookup", "key.deserializer", "metric*", "receive.buffer.bytes", "sasl.*",
         "schema.registry.*", "security.*", "send.buffer.bytes", "ssl.*", "value.deserializer",
     ]),
     row(Flag, Harmless, "it only concerns the tool itself, or its connection", &[
@@ -201,10 +240,10 @@ pub const TABLE: &[Row] = &[
     row(Flag, Warned, "a placement that ignores racks", &[
         "kafka-topics --disable-rack-aware",
     ]),
-    row(Flag, Warned, "a full buffer or request", &[
+    row(Flag, Harmless, "the producer then fails a send, and so does not acknowledge it", &[
         "kafka-console-producer --max-memory-bytes=",
     ]),
-    row(Flag, Warned, "the size of compressed batches", &[
+    row(Flag, Harmless, "the model counts the size of a batch without compression", &[
         "kafka-console-producer --compression-codec=?",
     ]),
     row(Flag, Warned, "timestamps of records", &[
@@ -256,12 +295,12 @@ pub const TABLE: &[Row] = &[
     row(File, Warned, "the migration from ZooKeeper to KRaft", &[
         "a controller beside ZooKeeper",
     ]),
-    row(File, Warned, "quotas of clients", &[
+    row(File, Harmless, "quotas only slow clients down", &[
         "settings of users and clients", "quotas of a Kafka resource",
     ]),
     row(File, Warned, "tiered storage", &[
         "tieredStorage of a Kafka resource",
-    ]),
+    ]).only_with(&[TieredStorage]),
     row(File, Warned, "all brokers share their defaults for topics", &[
         "a default for topics on one broker",
     ]),
@@ -276,5 +315,6 @@ const fn row(owner: Owner, class: Class, reason: &'static str, names: &'static [
         class,
         reason,
         names,
+        worse_with: Some(&[]),
     }
 }

@@ -1,6 +1,7 @@
 //! Builds the cluster of a scenario: switches, topics, clients, times, budgets.
 
 pub(crate) mod clients;
+mod conditions;
 mod continued;
 mod coordination;
 mod disks;
@@ -54,6 +55,7 @@ pub use tiers::{REMOTE_STORAGE, TIERED_BROKERS, tier_settings};
 pub use times::{SETTLE_MAX, span};
 pub use topics::{
     MIN_ISR, UNCLEAN, alteration, holding, internal_topic, is_followed, layout, min_isr_order, partitions,
+    settings as topic_settings,
 };
 pub use upgrade::process_node;
 

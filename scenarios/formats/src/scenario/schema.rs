@@ -93,8 +93,8 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[serde(serialize_with = "crate::scenario::config_value::without_secrets")]
     pub settings: BTreeMap<String, ConfigValue>,
-    /// Settings and files of the real cluster that the model lacks, each with its reason. Each result begins with them (see
-    /// `docs/not-modelled.md`). Example: `not_modelled: {"flush.ms=10": "a flush by time"}`.
+    /// Settings and files of the real cluster that the model lacks, each with its reason. They can withdraw an all-clear (see
+    /// `docs/not-modelled.md`). Example: `not_modelled: {"plugin.mode": "unknown to sim"}`.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub not_modelled: BTreeMap<String, String>,
     /// Whether the nodes are running when the run begins. Example: `start: Cold`.

@@ -25,7 +25,7 @@ use sim_text::input::diagnostic::{Diagnostic, Kind};
 use super::host::{Host, Stop};
 use super::question::{Exhaustive, refuse_ignored_fields};
 use super::search::{Findings, Search};
-use super::{Question, by_kind};
+use super::{Question, by_kind, release};
 use crate::diagnosis::answer::{Doubt, Exit, Extent};
 pub use checked::Checked;
 pub use loss::UncheckedLoss;
@@ -43,6 +43,14 @@ const PROPERTIES_MAX: usize = 32;
 /// # Errors
 /// If the scenario has a script or cannot be simulated, or if the search cannot write what exceeds its memory.
 pub fn check(question: &Question, host: &dyn Host) -> Result<Findings<Checked>, Refusal> {
+    let mut findings = release::ask(question, host, check_by_kind)?;
+    if !findings.answer.not_modelled.is_empty() {
+        findings.details.verdicts.leave_open();
+    }
+    Ok(findings)
+}
+
+fn check_by_kind(question: &Question, host: &dyn Host) -> Result<Findings<Checked>, Refusal> {
     let built = setup(question)?;
     let is_open = question.exhaustive.is_unbounded() && !question.expected.expects_violation();
     if is_open && let Some(mut of_kinds) = by_kind::ask(question, &built, host, check_whole, Checked::cases)? {
@@ -100,6 +108,8 @@ fn check_whole(question: &Question, host: &dyn Host) -> Result<Findings<Checked>
 /// # Errors
 /// Same as [`check`], or if another process fails.
 pub fn take_part(question: &Question, host: &dyn Host) -> Result<(SearchReport<Decision<Kafka>>, Exit), Refusal> {
+    let opened = release::with_races(question);
+    let question = opened.as_ref().unwrap_or(question);
     let built = setup(question)?;
     let report = explicit::breadth_first(&Search::new(question, &built, host, &|| false))?.report;
     let is_stopped = report.verdict == SearchVerdict::Inconclusive(Stopped::Interrupted);

@@ -15,7 +15,7 @@ use sim_formats::build::{Refusal, build};
 use super::host::{Host, Stop};
 use super::question::{Repeats, Strategy};
 use super::search::{Findings, Search};
-use super::{Question, by_kind};
+use super::{Question, by_kind, release};
 use crate::diagnosis::answer::{Exit, Extent};
 pub use explored::{Coverage, Explored, FirstViolation, NotablePlays, Play, ViolatingRun};
 pub use seeds::STEPS_MAX;
@@ -26,6 +26,10 @@ pub use small_world::SmallWorldSearch;
 /// # Errors
 /// If the scenario cannot be simulated.
 pub fn explore(question: &Question, host: &dyn Host) -> Result<Findings<Explored>, Refusal> {
+    release::ask(question, host, explore_by_kind)
+}
+
+fn explore_by_kind(question: &Question, host: &dyn Host) -> Result<Findings<Explored>, Refusal> {
     // An expected violation may need several partitions, so its absence from a single partition would say nothing.
     if question.sampling.strategy != Strategy::Default
         || !question.scenario.script.is_empty()

@@ -165,7 +165,10 @@ impl Expected {
                 Exit::Unexpected
             }
             _ if self.expects_violation() => Exit::Inconclusive,
-            Extent::Inconclusive(Doubt::Incomplete | Doubt::VacuousProof | Doubt::Unfinished, _) => Exit::Inconclusive,
+            Extent::Inconclusive(
+                Doubt::Incomplete | Doubt::VacuousProof | Doubt::Unfinished | Doubt::NotModelled,
+                _,
+            ) => Exit::Inconclusive,
             // No checked property is violated, and the claim is only about those.
             Extent::Inconclusive(Doubt::UnconfirmedLoss, _) => Exit::Expected,
             Extent::AllStates(_) | Extent::Sample(_) | Extent::FirstViolation => Exit::Expected,

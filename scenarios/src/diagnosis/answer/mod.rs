@@ -3,6 +3,7 @@
 //! | module | job |
 //! |---|---|
 //! | `outcome`, `allowed` | a harm with its cause, and the causes that are no bug |
+//! | `not_modelled` | withdraws an all-clear that depends on what the model lacks |
 //! | `stage` | the stages of a search |
 //! | `verdict` | the first word |
 //! | `expected`, `exit` | what the user expects, and the exit code that follows |
@@ -16,6 +17,7 @@ mod allowed;
 mod exit;
 mod expected;
 mod goal;
+mod not_modelled;
 mod outcome;
 pub mod phrases;
 mod stage;
@@ -61,6 +63,8 @@ pub struct Answer {
     /// All such violations, which a [`Claim`] has to accept.
     pub violations: Vec<Violation>,
     pub gaps: Vec<Gap>,
+    /// The settings, bugs and differences from Kafka for which the verdict is inconclusive.
+    pub not_modelled: Vec<sim_tools::coverage::Gap>,
     /// What a search that has found no loss takes for granted.
     pub assumptions: Vec<Assumption>,
     pub stages: StageEvents,
@@ -128,6 +132,8 @@ pub enum Doubt {
     UnconfirmedLoss,
     /// It has broken off before the end of its script or of its seeds.
     Unfinished,
+    /// It has found no damage, but the model lacks something that the question touches.
+    NotModelled,
 }
 
 /// A change with which a search no longer finds the first outcome.
@@ -162,6 +168,7 @@ impl Answer {
             violated: None,
             violations: Vec::new(),
             gaps: Vec::new(),
+            not_modelled: Vec::new(),
             assumptions: Vec::new(),
             stages: StageEvents::new(),
             seed: None,

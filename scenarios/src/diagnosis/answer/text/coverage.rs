@@ -175,6 +175,7 @@ impl Answer {
     pub(super) fn warnings(&self) -> Vec<String> {
         let has_loss = self.head().is_some_and(Outcome::is_loss);
         let matters = |gap: &&Gap| match gap {
+            _ if self.is_left_to_verdict(gap) => false,
             Gap::Omitted(_) => true,
             // The verdict names these faults, and the bugs share one sentence below.
             Gap::Fault(_) | Gap::NotRuledOut(_) => false,
@@ -190,7 +191,7 @@ impl Answer {
             .outcomes
             .iter()
             .all(|outcome| !outcome.is_loss() || outcome.cause.is_allowed());
-        if is_allowed && !self.open_bugs().is_empty() {
+        if is_allowed && self.head().is_some() && !self.open_bugs().is_empty() {
             let first = self.open_bugs()[0].to_lowercase();
             let bugs = labelled_list("bug", self.open_bugs());
             let also = if has_loss { "also " } else { "" };

@@ -133,10 +133,10 @@ impl Answer {
     /// Warns of the limits that the row `however` then explains, for a reader who stops after the verdict.
     fn about_gaps(&self) -> Vec<String> {
         let warning = |gap: &Gap| match gap {
+            _ if self.is_left_to_verdict(gap) => None,
             Gap::NotRuledOut(_) => Some("A loss by a known bug is NOT RULED OUT."),
             Gap::Timeouts => Some("Timeouts are searched only in part."),
             Gap::PartialCommit => Some("The search can miss a transaction that commits in part."),
-            Gap::ClosedRace { .. } => Some("Some rare races are left out: see below."),
             Gap::Unmodelled { .. } => Some("The model lacks a known bug of this release."),
             _ => None,
         };

@@ -1,5 +1,6 @@
 //! Makes an answer of the outcomes of a single run.
 
+use models::config::TimeModel;
 use sim_cluster::Ended;
 use sim_cluster::play::{Played, Until};
 use sim_formats::scenario::schema::Scenario;
@@ -20,7 +21,7 @@ pub fn answer(played: &Played, until: Until, outcomes: Vec<Outcome>) -> Answer {
         property: violation.property.to_owned(),
         bug: None,
     });
-    Answer {
+    let mut answer = Answer {
         origin: if until == Until::Quiet {
             Origin::Run
         } else {
@@ -29,7 +30,14 @@ pub fn answer(played: &Played, until: Until, outcomes: Vec<Outcome>) -> Answer {
         violated: violation.as_ref().map(|violation| violation.property.clone()),
         violations: Vec::from_iter(violation),
         ..Answer::new(&played.scenario, outcomes, extent)
-    }
+    };
+
+    let scenario = &played.scenario;
+    let mut gaps = answer.unmodelled_settings(TimeModel::Clock);
+    let is_met = |condition| scenario.meets(condition, TimeModel::Clock);
+    gaps.extend(played.gaps.iter().filter(|gap| gap.is_within_reach(is_met)).cloned());
+    answer.withdraw_all_clear(gaps);
+    answer
 }
 
 /// Returns the answer for a file of steps, on the model or on Kafka's classes. The outcomes keep their order.

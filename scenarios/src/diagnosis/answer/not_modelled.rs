@@ -1,0 +1,87 @@
+//! Withdraws an all-clear if the question touches something that the model lacks, and that could make the answer worse.
+
+use checker::properties::Harm;
+use models::config::TimeModel;
+use sim_core::words::labelled_list;
+use sim_tools::coverage::{self, why_inconclusive};
+
+use super::{Answer, Doubt, Extent, Verdict};
+use crate::diagnosis::gaps::{Gap, race_behind};
+use crate::diagnosis::known::bug_name;
+use crate::diagnosis::unmodelled::hiding;
+
+impl Answer {
+    /// Whether its verdict is `HOLDS` or `none found`.
+    pub fn is_all_clear(&self) -> bool {
+        matches!(self.verdict(), Verdict::Holds | Verdict::NoneFound)
+    }
+
+    /// Makes an all-clear inconclusive, if there is a gap. Damage that was found stands.
+    pub fn withdraw_all_clear(&mut self, gaps: impl IntoIterator<Item = coverage::Gap>) {
+        if !self.is_all_clear() {
+            return;
+        }
+        self.not_modelled = Vec::from_iter(gaps);
+        self.not_modelled.sort();
+        self.not_modelled.dedup();
+        if let Some(why) = why_inconclusive(&self.not_modelled) {
+            self.extent = Extent::Inconclusive(Doubt::NotModelled, format!("nothing was found, but {why}"));
+        }
+    }
+
+    /// Makes the all-clear of a random search inconclusive, if the trace of a known loss fits the faults and the settings.
+    pub(crate) fn withdraw_for_open_bugs(&mut self) {
+        let bugs = self.open_bugs();
+        if self.verdict() == Verdict::NoneFound && !bugs.is_empty() {
+            let why = format!(
+                "nothing was found, but these faults are enough for a loss by the known {}. `--budget 10min` searches longer",
+                labelled_list("bug", bugs)
+            );
+            self.extent = Extent::Inconclusive(Doubt::Incomplete, why);
+        }
+    }
+
+    /// Returns the settings and the switches of its scenario that the model does not follow, and that its question can reach.
+    pub(crate) fn unmodelled_settings(&self, pace: TimeModel) -> Vec<coverage::Gap> {
+        let mut gaps = Vec::from_iter(self.scenario.gaps_within_reach(pace));
+        if pace == TimeModel::Clock {
+            gaps.extend(sim_cluster::switch_gaps(&self.scenario));
+        }
+        gaps
+    }
+
+    /// Returns the behaviour of Kafka that can do the damage which its search has looked for, and that this search lacks.
+    pub(crate) fn unmodelled_behaviour(&self) -> Vec<coverage::Gap> {
+        let of_search = |gap: &Gap| match gap {
+            Gap::ClosedRace { bug, switch } => Some(coverage::Gap {
+                name: format!("the bug {}", bug_name(bug)),
+                reason: format!("{}, which needs {switch}=open", race_behind(switch)),
+            }),
+            Gap::PartialCommit if self.asks_about(Harm::BrokenTransaction) => Some(coverage::Gap {
+                name: "a transaction that commits only its records or only its offsets".to_owned(),
+                reason: "a search cannot see this form of the bug half-commit".to_owned(),
+            }),
+            _ => None,
+        };
+        let mut gaps = hiding(&self.scenario, |harm| self.asks_about(harm));
+        gaps.extend(self.gaps.iter().filter_map(of_search));
+        gaps
+    }
+
+    /// Whether a gap needs no warning, because a verdict without damage is inconclusive if the gap matters to it.
+    pub(super) fn is_left_to_verdict(&self, gap: &Gap) -> bool {
+        let can_withdraw = matches!(
+            gap,
+            Gap::ClosedRace { .. } | Gap::Unmodelled { .. } | Gap::PartialCommit | Gap::NotRuledOut(_)
+        );
+        can_withdraw && self.head().is_none()
+    }
+
+    /// A delay is the verdict only if the scenario names a property about it.
+    fn asks_about(&self, harm: Harm) -> bool {
+        match &self.scenario.properties[..] {
+            [] => harm != Harm::Delayed,
+            named => named.iter().any(|name| Harm::of(name) == harm),
+        }
+    }
+}
