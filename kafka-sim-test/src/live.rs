@@ -9,7 +9,7 @@ use sim_formats::scenario::schema::Scenario;
 use wire::{Cluster, Options};
 
 use crate::consumer::read_partition;
-use crate::outcome::{Outcome, not_played, out_path};
+use crate::outcome::{Outcome, not_played, out_path, require_writes};
 use crate::player::{Driver, Snapshot, play};
 use crate::script::Script;
 use crate::setup::Setup;
@@ -90,7 +90,9 @@ where
         let scenario = self.setup.scenario().map_err(not_played)?;
         let recording = out_path("running.session").map_err(not_played)?;
         let result = match self.outcome(scenario, script, &recording) {
-            Ok(outcome) if property(&outcome) => Ok(()),
+            Ok(outcome) if property(&outcome) => require_writes(&outcome, |probe| {
+                self.outcome(scenario, probe, &recording).map_err(not_played)
+            }),
             Ok(outcome) => self.fail_unless_allowed(script, &outcome, &recording),
             Err(why) => Err(not_played(why)),
         };

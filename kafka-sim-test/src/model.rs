@@ -17,7 +17,7 @@ use sim_formats::scenario::schema::{Scenario, Topic};
 use sim_formats::workload::{ACKS, IDEMPOTENCE, IN_FLIGHT, RETRIES};
 use sim_tools::command::ProduceResult;
 
-use crate::outcome::{Cause, Outcome, not_played, out_path};
+use crate::outcome::{Cause, Outcome, not_played, out_path, require_writes};
 use crate::player::{Driver, Played, Snapshot, play};
 use crate::script::Script;
 use crate::setup::Setup;
@@ -103,12 +103,13 @@ impl Model {
     /// Plays a script on a new cluster, and checks a property of its outcome.
     ///
     /// # Errors
-    /// If the property is false: the error has the story, and the path of a trace. Also if the cluster cannot be simulated.
+    /// If the property is false: the error has the story, and the path of a trace. Also if the cluster cannot be simulated, or
+    /// refuses every write.
     pub fn check(&self, script: &Script, property: impl FnOnce(&Outcome) -> bool) -> TestCaseResult {
         let scenario = self.setup.scenario().map_err(not_played)?;
         let (cluster, outcome) = self.outcome(scenario, script)?;
         if property(&outcome) {
-            return Ok(());
+            return require_writes(&outcome, |probe| Ok(self.outcome(scenario, probe)?.1));
         }
         let outcomes = self.diagnose(scenario, script, &cluster, &outcome)?;
         if self.setup.allows(&outcome.causes(&outcomes)) {
@@ -128,6 +129,7 @@ impl Model {
         let scenario = self.setup.scenario().map_err(not_played)?;
         let (cluster, outcome) = self.outcome(scenario, script)?;
         if outcome.lost.is_empty() {
+            require_writes(&outcome, |probe| Ok(self.outcome(scenario, probe)?.1))?;
             return Ok(Vec::new());
         }
         let outcomes = self.diagnose(scenario, script, &cluster, &outcome)?;

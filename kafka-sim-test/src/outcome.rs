@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use checker::properties::Harm;
-use proptest::test_runner::TestCaseError;
+use proptest::test_runner::{TestCaseError, TestCaseResult};
 use scenarios::diagnosis::answer::{self, timed};
 use sim_cluster::losses::Loss;
 
 use crate::player::Played;
-use crate::script::Script;
+use crate::script::{Action, Moment, Script};
 
 /// The result of a script, after the repair of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -158,6 +158,27 @@ pub(crate) fn out_path(extension: &str) -> Result<PathBuf, String> {
     let test = thread.name().unwrap_or("script");
     let name = test.replace(|letter: char| !letter.is_alphanumeric() && letter != '_', "-");
     Ok(folder.join(format!("{name}.{extension}")))
+}
+
+/// Fails if a cluster acknowledges no write even without faults, because no property about its records could then fail.
+///
+/// A single script may well have no acknowledged write, so `play` then plays one that has only a write.
+pub(crate) fn require_writes(
+    outcome: &Outcome,
+    play: impl FnOnce(&Script) -> Result<Outcome, TestCaseError>,
+) -> TestCaseResult {
+    if !outcome.acknowledged.is_empty() {
+        return Ok(());
+    }
+    let healthy = play(&Script::of([(Moment::Settled, Action::Write)]))?;
+    if !healthy.acknowledged.is_empty() {
+        return Ok(());
+    }
+    Err(TestCaseError::fail(format!(
+        "INCONCLUSIVE: no write is acknowledged, even without faults, so this test checks nothing\n\n  {}\n\n  \
+         compare min.insync.replicas with the number of replicas\n",
+        healthy.story.join("\n  ")
+    )))
 }
 
 /// Returns the failure of a script that could not be played, and so has no outcome.

@@ -97,3 +97,27 @@ fn the_settings_of_the_producer_and_the_replication_factor_take_effect() {
     let idempotent = Model::newest().set("enable.idempotence", "true");
     assert!(is_writable_without_two(&idempotent.set("replication.factor", "4")));
 }
+
+#[test]
+fn settings_that_refuse_every_write_fail_a_test() {
+    let script = Script::of([(Moment::AtOnce, Action::Write)]);
+    let cluster = Model::release("3.6").replicas(2).set("min.insync.replicas", "3");
+    let failure = cluster.check(&script, |outcome| outcome.lost.is_empty()).unwrap_err();
+    assert!(
+        failure
+            .to_string()
+            .contains("no write is acknowledged, even without faults"),
+        "{failure}"
+    );
+    assert!(cluster.loss_causes(&script).is_err());
+}
+
+#[test]
+fn a_script_whose_faults_refuse_its_write_passes() {
+    let script = Script::of([
+        (Moment::AtOnce, Action::StopFollowers { except: 0 }),
+        (Moment::Settled, Action::Write),
+    ]);
+    let is_refused = |outcome: &Outcome| outcome.acknowledged.is_empty();
+    Model::release("4.4").check(&script, is_refused).unwrap();
+}
