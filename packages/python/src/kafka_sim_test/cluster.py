@@ -15,6 +15,7 @@ from .state import Loss, Status
 # Maximum time for the server to start, and to end.
 TIMEOUT_S = 30
 BOOTSTRAP_PREFIX = "bootstrap.servers="
+NOT_JUDGED = "NOT JUDGED"
 
 
 class CommandError(Exception):
@@ -82,7 +83,7 @@ class KafkaCluster:
         return cast(list[Loss], json.loads(self._request("/lost")))
 
     def close(self) -> None:
-        """Ends the server, and raises `ClusterError` unless its exit code is 0. Further calls do nothing."""
+        """Ends the server, and raises `ClusterError` unless its exit code is 0 or it had no records to judge. Further calls do nothing."""
         if self._is_closed:
             return
         try:
@@ -96,7 +97,8 @@ class KafkaCluster:
             failure = f"was killed, because it has not ended {TIMEOUT_S} s after `.exit`"
         finally:
             self._release()
-        if failure:
+        # A test may use only commands and admin clients, and then has its own assertions.
+        if failure and not self._output.summary().startswith(NOT_JUDGED):
             raise ClusterError(f"`sim serve` {failure}.\n\n{self._output.summary()}")
 
     def _request(self, path: str, body: str | None = None, timeout_s: float | None = None) -> str:

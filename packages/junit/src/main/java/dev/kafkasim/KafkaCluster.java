@@ -102,7 +102,7 @@ public final class KafkaCluster implements AutoCloseable {
     /**
      * Ends the server. Further calls do nothing.
      *
-     * @throws AssertionError unless its exit code is 0, for example because a property is violated
+     * @throws AssertionError if the verdict fails, for example because a property is violated
      */
     @Override
     public void close() {
@@ -112,6 +112,8 @@ public final class KafkaCluster implements AutoCloseable {
             if (server.isAlive()) HTTP.sendAsync(post(".exit").timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.discarding());
             boolean hasEnded = server.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (hasEnded && server.exitValue() == 0) return;
+            // A test may use only commands and admin clients, and then has its own assertions.
+            if (hasEnded && output.summary(TIMEOUT).startsWith("NOT JUDGED")) return;
             Processes.kill(server);
             String failure = hasEnded
                 ? "has ended with exit code " + server.exitValue()
