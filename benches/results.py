@@ -61,7 +61,7 @@ def answer(*words):
 def search(line):
     world, *flags = line.split()
     found, _, cost = answer("check", ROOT / "scenarios/worlds" / world, *flags, "--jobs", 1)
-    return {"arguments": line, "verdict": found["verdict"], "states": found["distinct_states"], **cost}
+    return {"arguments": line, "verdict": found["answer"].lower(), "states": found["distinct_states"], **cost}
 
 
 def specification(line):
@@ -70,7 +70,7 @@ def specification(line):
 
 
 def exploration():
-    line = "tour --release kraft-4.4 --runs 10000 --jobs 1"
+    line = "tour --release kraft-4.4 --sampler swarm --runs 10000 --jobs 1"
     found, _, cost = answer("explore", *line.split())
     return {"arguments": line, "events": found["events"], **cost}
 

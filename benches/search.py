@@ -54,7 +54,7 @@ def search(*words, jobs=1):
         out.seek(0), err.seek(0)
         text, notes = out.read(), err.read()
     answer = json.loads(text or "{}")
-    if "verdict" not in answer:
+    if "answer" not in answer:
         sys.exit(f"{' '.join(line)}\n{text}{notes}")
     answer.update(cpu=used.ru_utime + used.ru_stime, wall=time.monotonic() - begun, peak=used.ru_maxrss // 1024)
     return answer
@@ -62,7 +62,7 @@ def search(*words, jobs=1):
 
 def row(name, answer):
     print(
-        f"{name:32}{answer['verdict']:14}{answer['distinct_states']:>18,} states{answer['cpu']:7.1f} s"
+        f"{name:32}{answer['answer']:14}{answer['distinct_states']:>18,} states{answer['cpu']:7.1f} s"
         f"{answer['wall']:7.1f} s of the clock{answer['peak']:>6} MiB  {answer['engine']}",
         flush=True,
     )
@@ -105,7 +105,7 @@ def catalogue():
     for card in sorted(file.with_name("bug.ron") for file in ROOT.glob("scenarios/bugs/*/scenario.ron")):
         bug, claim = card.parent.name, re.search(r'property: "(.*?)"', card.read_text()).group(1)
         answer = search(bug, "--small", "--property", claim, "--max-mem", "8GiB")
-        if answer["verdict"] == "violated":
+        if answer["property"] is not None:
             found, seconds = found + 1, seconds + answer["cpu"]
         row(bug, answer)
     print(f"{found} found, in {seconds:.0f} s together")
@@ -207,7 +207,7 @@ def compare(name, unit, count, *words):
 
 def explore():
     events = lambda text: int(re.search(r"([\d,]+) run ", text).group(1).replace(",", ""))
-    compare("tour, 4,000 runs", "events", events, "explore", "--release", "kraft-4.4", "--runs", "4000", "--jobs", "1")
+    compare("tour, 4,000 runs", "events", events, "explore", "--release", "kraft-4.4", "--sampler", "swarm", "--runs", "4000", "--jobs", "1")
 
 
 def run():

@@ -194,7 +194,7 @@ def row_of_races(choice: Choice, sim: Ask) -> str:
 def row_of_pairs(release: str, first: str, sim: Ask) -> str:
     def holds(second: str) -> bool:
         faults = f"{first}=2" if first == second else f"{first}=1,{second}=1"
-        return bool(sim(f"check proved.ron --release {release} --faults {faults} --expect violates")["verdict"] == "holds")
+        return bool(sim(f"check proved.ron --release {release} --faults {faults} --expect violates")["answer"] == "NOT AS EXPECTED")
 
     return f"`{release}` | `{first}` | " + ", ".join(f"`{second}`" for second in PAIRS[release][first].split() if holds(second))
 
@@ -207,7 +207,7 @@ def row_of_operation(operation: Operation, sim: Ask) -> str:
 
     checked = sim(f"check {question} --expect violates") if operation.is_checked else None
     found = losses(checked) if checked else search(sim, question)
-    alone = "proved safe" if checked and checked["verdict"] == "holds" else cell(found)
+    alone = "proved safe" if checked and checked["answer"] == "NOT AS EXPECTED" else cell(found)
     with_crash = "lost" if found else cell(search(sim, f"{question},kill=1"))
     return f"{operation.title} | {alone} | {with_crash} | `{operation.file}.ron`, `{operation.budget}`"
 

@@ -33,13 +33,14 @@ def describe(violation: Json) -> str:
 
 def sample(run: Run, scenario: Path, runs: int, *flags: Word, may_miss: bool = False) -> None:
     """The runs must end as the scenario expects. Without a violation, all of them must have run."""
-    answer = search(run, "explore", scenario, "--runs", runs, *flags)
+    sampler = [] if "--sampler" in flags else ["--sampler", "swarm"]
+    answer = search(run, "explore", scenario, *sampler, "--runs", runs, *flags)
     if not answer.has_exit((0, 3) if may_miss else (0,)):
         return
     [result] = answer.json["results"]
-    run.say(f"  {result['verdict']} in {answer.json['runs']:,} runs with {answer.json['events']:,} events")
-    if result["verdict"] != "violated":
-        answer.expect(result["verdict"] == "none-found", f"the verdict is {result['verdict']}")
+    run.say(f"  {result['answer']} in {answer.json['runs']:,} runs with {answer.json['events']:,} events")
+    if result["property"] is None:
+        answer.expect("hollow" not in result, f"the verdict is {result['answer']}")
         answer.expect(answer.json["runs"] == runs and answer.json["events"] >= runs, f"fewer than {runs} runs have done something")
 
 
@@ -50,7 +51,7 @@ def scenario_files(*, with_script: bool) -> list[Path]:
 
 def explore(run: Run) -> None:
     # The tour must show its losses, and 1,000 runs can miss one.
-    search(run, "explore", "--runs", max(run.settings.runs, 20_000)).has_exit()
+    search(run, "explore", "--release", "hw-truncation", "--sampler", "swarm", "--runs", max(run.settings.runs, 20_000)).has_exit((1,))
     for file in run.portion(scenario_files(with_script=False), "scenarios without a script"):
         # Some bugs need another sampler or millions of events, as their bug.ron says. The part `mutants` fails if a bug is not found.
         sample(run, file, run.settings.runs, may_miss=file.is_relative_to(ROOT / "scenarios" / "bugs"))
@@ -125,8 +126,8 @@ def has_taken_an_epoch(run: Run, file: Path, answer: Answer) -> bool:
 def check_holds(run: Run, *arguments: Word) -> None:
     answer = run.ask("check", *arguments, "--out", run.settings.out)
     if answer.has_exit():
-        run.say(f"  {answer.json['verdict']} in {answer.json['distinct_states']:,} states")
-        answer.expect(answer.json["verdict"] == "holds", f"the verdict is {answer.json['verdict']}")
+        run.say(f"  {answer.json['answer']} in {answer.json['distinct_states']:,} states")
+        answer.expect(answer.json["answer"] == "HOLDS", f"the verdict is {answer.json['answer']}")
 
 
 def survives(run: Run) -> None:
@@ -149,7 +150,7 @@ def presets(run: Run) -> None:
         answer = run.ask("check", *world, "--release", name, "--out", run.settings.out)
         # The default world expects a loss under the rules before KIP-101.
         if answer.has_exit():
-            run.say(f"  {answer.json['verdict']} in {answer.json['distinct_states']:,} states")
+            run.say(f"  {answer.json['answer']} in {answer.json['distinct_states']:,} states")
 
 
 # ---- Sweeps
@@ -161,7 +162,7 @@ def sweep(run: Run, *arguments: Word, events: int | None = None) -> None:
         return
     cells, searched, violations = answer.json["cells"], answer.json["searched"], answer.json["violations"]
     known = sorted({one["known"]["name"] for one in violations if one["known"]})
-    run.say(f"  {answer.json['verdict']} in {searched:,} of {cells:,} cells; known: {' '.join(known) or '-'}")
+    run.say(f"  {answer.json['answer']} in {searched:,} of {cells:,} cells; known: {' '.join(known) or '-'}")
     wrong = [one for one in violations if one["effect"] == "breaks" or (one["effect"] == "stays" and not one["known"])]
     for one in wrong:
         answer.expect(False, f"{'the change breaks' if one['effect'] == 'breaks' else 'an unknown violation of'} {describe(one)}")
@@ -226,8 +227,8 @@ def hunt_in(run: Run, file: Path, seconds: int, flags: Sequence[Word] = ()) -> N
             answer.expect(answer.json["runs"] == seconds * SEEDS_PER_SECOND, f"the search has ended after {answer.json['runs']} seeds")
         else:
             answer.expect(spent >= seconds or "all_states" in result, f"the search has ended after {spent:.1f} of {seconds} s")
-        answer.expect(bool(violations) or result["verdict"] != "violated", "a violation that is not listed as known")
-        answer.expect(result["verdict"] in ("violated", "none-found"), f"the verdict is {result['verdict']}")
+        answer.expect(bool(violations) or result["property"] is None, "a violation that is not listed as known")
+        answer.expect("hollow" not in result, f"the verdict is {result['answer']}")
 
 
 def hunt(run: Run) -> None:

@@ -64,7 +64,7 @@ def result_of(sim: Path, bug: str, question: Question) -> str:
     if any(one["cause"] == "new" for one in outcomes):
         return NEW
     # Builds before 0.6.0 also replay stored traces, which is no search.
-    names = [loss["name"] for loss in losses_in(outcomes) if not loss["only_by_stored_trace"]]
+    names = [loss["name"] for loss in losses_in(outcomes)]
     if not names:
         return WRONG
     return NAMED if bug in names else ANOTHER

@@ -1,6 +1,6 @@
 //! Defines the errors that end a command without an answer.
 
-use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::answer::{Exit, Verdict};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Mark, MarkStyle, Place, Severity, SourceLine};
 use sim_text::input::spelling::{Listing, did_you_mean, unknown_name};
 use sim_text::whole_file::WriteError;
@@ -69,7 +69,8 @@ pub type CommandResult = Result<Exit, CallError>;
 
 /// Returns the exit code of a command whose only outcomes are success and failure.
 pub fn expected_if(is_success: bool) -> Exit {
-    if is_success { Exit::Expected } else { Exit::Unexpected }
+    let verdict = if is_success { Verdict::Passed } else { Verdict::Failed };
+    verdict.exit()
 }
 
 /// Fails with these problems, if there are any.

@@ -14,6 +14,7 @@ pub fn of_flags(scenario: &Scenario, fail_on: Option<FailOn>, expect: Option<Exp
     });
     let claim = expect.map(|flag| match flag {
         Expect::Holds => Claim::Holds,
+        Expect::Lost => Claim::Lost,
         Expect::Violates => Claim::SomeViolation,
         Expect::Any => Claim::Any,
     });

@@ -50,7 +50,11 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
         return Err(CallError::usage(format!("--set expects KEY=VALUE, got `{word}`")));
     };
     if let Some(kind) = key.strip_prefix("faults.") {
-        return fault(&mut scenario.faults, kind, value, word);
+        fault(&mut scenario.faults, kind, value, word)?;
+        if is_timeout(kind) {
+            scenario.followers_keep_up = scenario.faults.expiry == 0;
+        }
+        return Ok(());
     }
     if FIELDS.contains(&released_name(key)) {
         return field(scenario, released_name(key), value);
@@ -292,9 +296,16 @@ pub fn faults(scenario: &mut Scenario, words: &[String]) -> Result<(), CallError
         }
     }
     if !words.is_empty() {
+        let mut kinds = words.iter().filter_map(|word| Some(word.split_once('=')?.0));
+        scenario.followers_keep_up = budget.expiry == 0 && kinds.any(is_timeout);
         scenario.faults = budget;
     }
     Ok(())
+}
+
+/// Whether a word names the fault `timeout`. An explicit `timeout=0` says that no follower lags.
+fn is_timeout(kind: &str) -> bool {
+    phrases::is_name_of(Fault::Expiry, kind) || released_name(kind) == Fault::Expiry.name()
 }
 
 /// The fault that only whole servers have: name and description.

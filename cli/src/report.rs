@@ -98,13 +98,12 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
 /// neither key.
 ///
 /// A script should read `answer`, which is the word of the verdict as the text prints it, such as `LOST`, `DUPLICATED`, `VIOLATED`,
-/// `HOLDS`, `none found`, `INCONCLUSIVE` or `AS EXPECTED`. `explore`, `check`, `run`, `replay`, `sweep`, `test`, `spec raft` and
-/// `spec zab` have it. A timed run or a sweep without such a word has `none found` or `INCONCLUSIVE`. Notes, the replay of a part of a
+/// `HOLDS`, `none found`, `INCONCLUSIVE` or `AS EXPECTED`. `explore`, `check`, `run`, `replay`, `sweep`, `test` and `spec`
+/// have it. A timed run or a sweep without such a word has `none found` or `INCONCLUSIVE`. Notes, the replay of a part of a
 /// trace, and `--control-plane` have no `answer`.
 /// `sim run` answers whether a steps file meets its expectations, so read `outcomes` for its losses.
 ///
-/// The older key `verdict` is only about the checked properties, and these exempt what the settings allow. With `acks=1`, it can
-/// therefore be `holds` beside the answer `LOST`. `exit` also depends on what you expect, so an expected loss has the exit code 0.
+/// `exit` follows from `answer`, except that damage which you have expected or accepted gives 0 (see `docs/checking.md#exit-codes`).
 ///
 /// If a file cannot be saved, its path is null, `unsaved` lists the reasons, and the errors follow on stderr. `exit` is then 4 in
 /// place of 0. If you have named the file, as with `--save` or `--junit`, it is also 4 in place of 1 or 3.

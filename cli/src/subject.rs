@@ -1,22 +1,18 @@
 //! The scenario that a command searches, with the changes of the command line.
 
-use checker::properties::applies::Need;
 use models::config::TimeModel;
-use models::rules::Truncation;
 use models::terms::faults::Fault;
-use scenarios::ask;
+use scenarios::ask::{self, Question};
 use scenarios::bugs::embedded_bug;
 use scenarios::bugs::small::SmallWorld;
-use sim_formats::build::{meets_need, names};
-use sim_formats::scenario::load;
-use sim_formats::scenario::schema::{Client, Expectation, Faults, Scenario};
-use sim_formats::workload::REPLICATION;
-use sim_text::input::diagnostic::Severity;
+use scenarios::diagnosis::answer::Expected;
+use sim_formats::scenario::schema::{Client, Faults, Scenario};
 
 use crate::call::Call;
-use crate::exit::{CallError, refuse_any};
+use crate::exit::CallError;
 use crate::idle_settings::warn_in_search;
 use crate::input::{self, TOUR};
+use crate::settings::Settings;
 use crate::{overrides, steps};
 
 /// A scenario to search.
@@ -28,36 +24,29 @@ pub struct Subject<'a> {
     pub dropped_faults: Vec<(Fault, u8)>,
 }
 
-/// Returns the scenario to search. Without a name, that is a small version of the tour. `small` keeps only what the trace of the bug uses.
+/// The built-in scenario for a command that gets no question.
+pub const SMALLEST: &str = "smallest";
+
+/// Returns the scenario to search. `small` keeps only what the trace of the bug uses.
 pub fn subject<'a>(
     call: &mut Call<'_>,
-    named: Option<&'a str>,
+    given: &'a str,
     faults: &[String],
     properties: &[String],
     small: bool,
 ) -> Result<Subject<'a>, CallError> {
-    let given = named.unwrap_or(TOUR);
     let mut dropped_faults = Vec::new();
     let change = |scenario: &mut Scenario| {
-        if named.is_none() {
-            make_smallest(scenario);
-        }
         if small {
             *scenario = small_world(scenario)?;
         }
-        let own = scenario.faults.clone();
-        overrides::faults(scenario, faults)?;
-        dropped_faults = dropped(&own, &scenario.faults);
-        overrides::properties(scenario, properties)
+        let of_scenario = scenario.faults.clone();
+        apply_question(scenario, given, faults, properties)?;
+        dropped_faults = dropped(&of_scenario, &scenario.faults);
+        Ok(())
     };
-    let mut scenario = steps::scenario_to_search(given, &call.settings, change, call.out)?;
-    let has_size = call
-        .settings
-        .overridden_keys()
-        .any(|key| key == "brokers" || key == REPLICATION);
-    if named.is_none() && !has_size {
-        keep_two_brokers(&mut scenario)?;
-    }
+    let scenario = steps::scenario_to_search(given, &call.settings, change, call.out)?;
+
     refuse_ignored_fields(&scenario, given)?;
     overrides::applicable(&scenario, properties, TimeModel::Free)?;
     warn_in_search(call, &scenario);
@@ -66,6 +55,40 @@ pub fn subject<'a>(
         given,
         dropped_faults,
     })
+}
+
+/// Applies `--faults` and `--property` in the same way for every search. The tour gets a consumer if the question is about reads.
+pub fn apply_question(
+    scenario: &mut Scenario,
+    given: &str,
+    faults: &[String],
+    properties: &[String],
+) -> Result<(), CallError> {
+    overrides::faults(scenario, faults)?;
+    if given == TOUR && properties.iter().any(|name| name == "no-read-loss") {
+        scenario.clients.push(Client::consumer("c2", &scenario.topics[0].name));
+    }
+    overrides::properties(scenario, properties)
+}
+
+/// Returns the question about a scenario, with the limits and the settings that all searches share.
+pub fn question(settings: &Settings, scenario: Scenario, expected: Expected, properties: &[String]) -> Question {
+    let mut question = Question::expecting(scenario, expected);
+    question.jobs = settings.jobs();
+    question.tries_max = settings.number("max-tries");
+    question.exhaustive.bounds.max_states = Some(settings.number("max-states"));
+    if properties.is_empty() {
+        settings.overridden_keys().for_each(|key| question.ask_about(key));
+    }
+    question
+}
+
+/// Whether the command line changes the release or the cluster.
+pub fn changes_cluster(settings: &Settings) -> bool {
+    settings.preset_flag().is_some()
+        || !settings.releases.is_empty()
+        || !settings.overrides.is_empty()
+        || !settings.racks.is_empty()
 }
 
 /// Returns how many faults of each kind the first budget has in excess of the second.
@@ -85,55 +108,6 @@ fn small_world(scenario: &Scenario) -> Result<Scenario, CallError> {
     })?;
     let small = SmallWorld::of(&bug)?;
     Ok(small.world(scenario))
-}
-
-/// Removes the third broker of the tour. This causes warnings, which are not printed because the user has not chosen the cluster.
-fn keep_two_brokers(tour: &mut Scenario) -> Result<(), CallError> {
-    tour.brokers.truncate(2);
-    for topic in &mut tour.topics {
-        topic
-            .assignment
-            .iter_mut()
-            .flatten()
-            .for_each(|replicas| replicas.truncate(2));
-    }
-    let mut problems = load::check(tour, &names());
-    problems.retain(|problem| problem.severity == Severity::Error);
-    refuse_any(problems)
-}
-
-/// Reduces the tour to one record, and one kill with restart. With two brokers, no preset loses a record within these bounds.
-fn make_smallest(tour: &mut Scenario) {
-    "smallest".clone_into(&mut tour.name);
-    tour.about = None;
-    for client in &mut tour.clients {
-        if let Client::Producer { records, .. } = client {
-            *records = 1;
-        }
-    }
-    tour.faults = Faults {
-        kill: 1,
-        ..Default::default()
-    };
-}
-
-/// The property that a loss on the tour violates.
-const LOSS: &str = "no-committed-loss";
-
-/// Sets the claim for the tour. With its own faults, rules that truncate logs to the high watermark must lose records. Under all other
-/// rules, and with `faults` that the user has chosen, a loss is a bug to report.
-pub fn expect_on_tour(scenario: &mut Scenario, faults: &[String]) {
-    let features = models::rules::preset(&scenario.preset).map(|preset| preset.features);
-    let loses = features.is_some_and(|features| features.truncation == Truncation::HighWatermark);
-    scenario.expect = if loses
-        && faults.is_empty()
-        && scenario.properties.iter().any(|name| name == LOSS)
-        && meets_need(scenario, TimeModel::Free, Need::AcksAll)
-    {
-        Expectation::Violates(LOSS.to_owned())
-    } else {
-        Expectation::Holds
-    };
 }
 
 /// Refuses fields of a scenario that a search would ignore.

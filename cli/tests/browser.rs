@@ -81,7 +81,7 @@ fn a_page_shows_each_step_without_an_error() {
         return;
     }
     let folder = Folder::new();
-    folder.line("explore tour --release hw-truncation --seed 294 --runs 1");
+    folder.line("explore tour --release hw-truncation --seed 294 --sampler swarm --runs 1");
     folder.line("report out/hw-truncation-294.trace.ron --out page.html");
     let page = folder.path().join("page.html");
     for (place, shown) in [
@@ -188,7 +188,7 @@ fn axe_finds_nothing_wrong_with_a_page() {
     }
     let axe = fs::read_to_string(axe).expect("the file is there");
     let folder = Folder::new();
-    folder.line("explore tour --release hw-truncation --seed 294 --runs 1");
+    folder.line("explore tour --release hw-truncation --seed 294 --sampler swarm --runs 1");
     folder.line("report out/hw-truncation-294.trace.ron --out report.html");
     folder.line("report --lab 7 --out lab.html");
     for page in ["report.html", "lab.html"] {

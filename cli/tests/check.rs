@@ -239,7 +239,7 @@ fn headings_show_the_settings_that_were_used() {
     let changed = "tour --set min.insync.replicas=1";
     let explored = folder
         .line(&format!(
-            "explore {changed} --release kraft-4.3 --faults kill=1 --runs 2"
+            "explore {changed} --release kraft-4.3 --faults kill=1 --sampler swarm --runs 2"
         ))
         .stdout;
     assert!(

@@ -139,10 +139,7 @@ fn no_command_decides_that_a_search_has_failed_or_is_inconclusive() {
         assert!(!paths.is_empty(), "{start} has moved");
         for path in paths {
             for line in read(path).lines() {
-                assert!(
-                    !makes_exit_code(line),
-                    "{path} must ask `Expected` or `SearchGoal`: {line}"
-                );
+                assert!(!makes_exit_code(line), "{path} must ask its `Verdict`: {line}");
             }
         }
     }

@@ -411,7 +411,7 @@ fn a_built_in_scenario_takes_the_control_plane_of_the_preset() {
     let folder = Folder::new();
     check(&folder.line("run tour --release zk-2.7"), 0, &["zk-2.8"]);
     check(
-        &folder.line("explore --release zk-3.9 --runs 3 --expect any --no-shrink"),
+        &folder.line("explore --release zk-3.9 --sampler swarm --runs 3 --expect any --no-shrink"),
         0,
         &["Kafka 3.9 (ZooKeeper)"],
     );

@@ -214,7 +214,7 @@ const WITH_FOLLOW_UPS: [(&str, usize); 10] = [
     ),
     ("explore --seed 7", 2),
     ("explore tour --release hw-truncation --no-shrink --out raw", 1),
-    ("check --release hw-truncation", 1),
+    ("check two-kills --release hw-truncation", 1),
     ("run tour --save tour.trace.ron", 1),
     (
         "shrink scenarios/regressions/truncation-to-high-watermark.trace.ron --out small.trace.ron",

@@ -93,7 +93,11 @@ fn a_property_that_is_omitted_without_a_known_defect_is_a_gap() {
         let omit = format!(r#"{fields}, omit: [(property: "isr-recovers", reason: "{reason}")])"#);
         folder.write("omits.ron", omit);
         let checked = answer(&folder, "check omits.ron --faults reset=1", 0);
-        let explored = answer(&folder, "explore omits.ron --faults reset=1 --runs 20", 0);
+        let explored = answer(
+            &folder,
+            "explore omits.ron --faults reset=1 --sampler swarm --runs 20",
+            0,
+        );
         for result in [&checked, &explored["results"][0]] {
             let is_listed = gaps(result).contains(&"omitted isr-recovers".to_owned());
             assert_eq!(is_listed, is_gap, "{reason}: {result}");

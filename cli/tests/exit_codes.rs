@@ -37,7 +37,7 @@ fn an_outcome_as_expected_is_0() {
     check(&folder, "help explore", 0);
     check(&folder, "--version", 0);
     check(&folder, "check sound.ron", 0);
-    check(&folder, "explore sound.ron --runs 10", 0);
+    check(&folder, "explore sound.ron --sampler swarm --runs 10", 0);
     check(&folder, "explore tour --release hw-truncation", 0);
 }
 
@@ -102,7 +102,11 @@ fn a_question_that_is_not_settled_is_3() {
         ran.stdout
     );
     folder.write("sound.ron", SOUND);
-    check(&folder, "explore sound.ron --runs 10 --expect violates", 3);
+    check(
+        &folder,
+        "explore sound.ron --sampler swarm --runs 10 --expect violates",
+        3,
+    );
     let hollow = SOUND.replace("properties:", "witnesses: [\"leader-changed\"], properties:");
     folder.write("hollow.ron", hollow);
     let ran = check(&folder, "check hollow.ron", 3);
@@ -272,7 +276,7 @@ fn the_json_of_an_interrupted_search_says_that_it_has_stopped() {
         return;
     }
     let folder = Folder::new();
-    let explore = "explore tour --release 4.4 --faults kill=1 --runs 1000000000 --format json -v";
+    let explore = "explore tour --release 4.4 --faults kill=1 --sampler swarm --runs 1000000000 --format json -v";
     let (child, _) = search_until(&folder, explore, "exploring tour");
     signal("TERM", &child);
     let ended = ran(child.wait_with_output().unwrap());

@@ -5,7 +5,7 @@ use checker::properties::Harm;
 use real::servers::answer::{Criteria, summary};
 use real::servers::{Journal, Played};
 use scenarios::diagnosis::answer::{
-    Answer, Cause, Claim, Doubt, Expected, Extent, Origin, Outcome, SearchEnd, SearchGoal, Violation,
+    Allowed, Answer, Cause, Claim, Doubt, Expected, Extent, Origin, Outcome, SearchEnd,
 };
 use scenarios::diagnosis::known::{self, Known};
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
@@ -17,8 +17,9 @@ use sim_steps::Verdict;
 /// | found | meaning |
 /// |---|---|
 /// | `nothing`, `proof` | nothing went wrong in some runs, or in all states |
-/// | `limit`, `vacuous`, `unconfirmed`, `unfinished` | the kinds of [`Doubt`] |
+/// | `limit`, `vacuous`, `unfinished` | the kinds of [`Doubt`] |
 /// | `allowed` | a loss that `acks=1` allows, and that violates no checked property |
+/// | `retry` | a duplicate that a producer without idempotence has written, and that nobody has asked about |
 /// | `bug`, `loss`, `duplicate`, `invariant` | a violation: the loss of a known bug, and three new ones |
 /// | `in-release` | the nearest release has the new violation of a build, too |
 /// | `failure`, `ctrl-c` | the JVM of Kafka's classes has failed, or the user has ended the search |
@@ -26,11 +27,17 @@ const TABLE: &str = "
     # expected        found                    explore check run until classes servers
     holds             nothing                        0     -   0     0       0       0
     holds             proof                          0     0   -     -       -       -
-    holds             allowed                        0     0   0     0       -       0
+    holds             allowed                        1     1   1     1       1       1
+    holds             allowed+limit                  1     1   1     1       1       1
+    holds             retry                          0     -   0     0       -       0
+    lost              allowed                        0     0   0     0       -       0
+    lost              bug                            0     0   0     0       0       -
+    lost              loss                           1     1   1     1       1       1
+    lost              nothing                        3     -   3     0       3       3
+    lost              proof                          1     1   -     -       -       -
     holds             bug                            1     1   1     1       1       1
     holds             loss                           1     1   1     1       1       1
     holds             vacuous                        -     3   -     -       -       -
-    holds             unconfirmed                    0     0   -     -       -       -
     holds             unfinished                     -     -   3     3       -       3
     violates          loss                           0     0   0     0       0       0
     violates          duplicate                      0     0   0     0       0       0
@@ -52,12 +59,14 @@ const TABLE: &str = "
     violates=bug      proof                          1     1   -     -       -       -
     fail-on=new       nothing+ctrl-c               130   130   -     -     130     130
     holds             limit+ctrl-c                 130   130   -     -     130     130
+    holds             limit                          3     3   3     -       3       3
+    any               limit                          3     3   3     -       3       3
+    fail-on=new       limit                          3     3   3     -       3       3
+    fail-on=bug       allowed+limit                  3     3   3     -       3       3
 
-    # A run that the user ends with --until need not decide anything.
-    holds             limit                          3     3   3     0       3       3
+    # A run that the user ends with --until may have its expected damage still to come.
     violates=loss     nothing                        3     -   3     0       3       3
     violates=bug      nothing                        3     -   3     0       3       3
-    fail-on=new       limit                          3     3   3     0       3       3
 
     # A proof or a counterexample of `check` stands after Ctrl-C.
     holds             proof+ctrl-c                 130     0   -     -       -       -
@@ -79,15 +88,10 @@ const TABLE: &str = "
     # Without storms, real Kafka servers do not recognise a known bug, so --fail-on new acts as bug, and any violation can be the expected bug.
     fail-on=new       bug                            0     0   0     0       0       1
     violates=bug      duplicate                      1     1   1     1       1       0
-    violates=bug,fail-on=bug  bug                    0     0   0     0       0       1
-    violates=bug,fail-on=bug  nothing                3     -   3     0       3       0
 
     # They see only harms, so any harm can stand for a broken invariant.
     violates=invariant  loss                         1     1   1     1       1       0
     violates=invariant  invariant                    0     0   0     0       0       0
-
-    # With --expect any, they pass what they could not check.
-    any               limit                          3     3   3     0       3       0
 ";
 
 #[test]
@@ -114,50 +118,30 @@ fn each_answer_has_the_exit_code_of_the_table() {
         ];
         assert_eq!(cells.len(), 2 + origins.len(), "{row}");
         for (origin, code) in origins.into_iter().zip(&cells[2..]).filter(|(_, code)| **code != "-") {
-            let exit = expected(&tour, cells[0]).exit(&answer(&tour, origin, &found));
+            let exit = answer(&tour, origin, &found)
+                .expecting(&expected(&tour, cells[0], origin))
+                .exit();
             assert_eq!(exit.code().to_string(), *code, "{origin:?}: {row}");
         }
     }
 }
 
-/// `spec` and `shrink` want a proof, and `replay --renew` and `--continue explore` a counterexample. `--control-plane`, `compare`,
-/// `mutants` and `audit` want no finding.
+/// `spec`, `shrink` and `compare` of a steps file have no expectation.
 #[test]
-fn a_search_without_an_expectation_exits_as_check_and_explore_do() {
+fn a_search_without_an_expectation_exits_as_check_does() {
     let tour = scenarios::builtin::find("tour").unwrap().scenario();
-    for (goal, words, origin, codes) in [
-        (SearchGoal::Proof, "holds", Origin::Check, [[1, 1], [0, 0], [3, 130]]),
-        (
-            SearchGoal::NoFinding,
-            "holds",
-            Origin::Explore,
-            [[1, 130], [0, 130], [3, 130]],
-        ),
-        (
-            SearchGoal::Counterexample,
-            "violates",
-            Origin::Check,
-            [[0, 0], [3, 130], [3, 130]],
-        ),
+    for (ending, found, usual, interrupted) in [
+        (SearchEnd::Finding, "loss", 1, 1),
+        (SearchEnd::Complete, "proof", 0, 0),
+        (SearchEnd::Incomplete, "limit", 3, 130),
     ] {
-        let endings = [
-            (SearchEnd::Finding, "loss"),
-            (SearchEnd::Complete, "nothing"),
-            (SearchEnd::Incomplete, "limit"),
-        ];
-        for ((ending, found), [usual, interrupted]) in endings.into_iter().zip(codes) {
-            for (is_interrupted, code) in [(false, usual), (true, interrupted)] {
-                let answer = Answer {
-                    is_interrupted,
-                    ..answer(&tour, origin, &[found])
-                };
-                assert_eq!(goal.exit(ending, is_interrupted).code(), code, "{goal:?}, {ending:?}");
-                assert_eq!(
-                    expected(&tour, words).exit(&answer).code(),
-                    code,
-                    "{goal:?}, {ending:?}"
-                );
-            }
+        for (is_interrupted, code) in [(false, usual), (true, interrupted)] {
+            let answer = Answer {
+                is_interrupted,
+                ..answer(&tour, Origin::Check, &[found])
+            };
+            assert_eq!(ending.exit(is_interrupted).code(), code, "{ending:?}");
+            assert_eq!(answer.exit().code(), code, "{ending:?}");
         }
     }
 }
@@ -172,7 +156,11 @@ fn a_file_of_steps_has_the_exit_code_of_its_own_expectations() {
     ] {
         for words in ["holds", "violates=loss", "fail-on=any"] {
             let answer = answer(&tour, Origin::Steps(verdict), &["loss"]);
-            assert_eq!(expected(&tour, words).exit(&answer).code(), code, "{words}");
+            assert_eq!(
+                answer.expecting(&expected(&tour, words, Origin::Run)).exit().code(),
+                code,
+                "{words}"
+            );
         }
     }
 }
@@ -237,14 +225,14 @@ fn whole_servers_word_their_verdict_by_what_they_have_checked() {
         ("holds", &lossy, true, "LOST: m1 is gone", 1),
         ("violates=loss", &lossy, false, "LOST: m1 is gone", 0),
     ] {
-        let criteria = Criteria::new(&tour, &expected(&tour, words));
+        let criteria = Criteria::new(&tour, &expected(&tour, words, Origin::Servers));
         let mut answer = criteria.answer(played);
         if has_failed {
             answer = criteria.ended_early(answer);
         }
         assert!(summary(&answer).starts_with(start), "{}", summary(&answer));
         assert!(start.starts_with(&answer.verdict().to_string()), "{start}");
-        assert_eq!(criteria.expected.exit(&answer).code(), code, "{start}");
+        assert_eq!(answer.exit().code(), code, "{start}");
     }
 }
 
@@ -271,11 +259,7 @@ fn fail_on_new_passes_only_a_recognised_bug_of_whole_servers() {
             ..Played::default()
         };
         let criteria = Criteria::new(&tour, &Expected::of(&tour, fail_on, None));
-        assert_eq!(
-            criteria.expected.exit(&criteria.answer(&played)).code(),
-            code,
-            "{fail_on:?} {bug:?}"
-        );
+        assert_eq!(criteria.answer(&played).exit().code(), code, "{fail_on:?} {bug:?}");
     }
 }
 
@@ -286,13 +270,14 @@ fn bug() -> &'static Known {
     known::all().find(|known| known.name == "moved-elr").unwrap()
 }
 
-fn expected(scenario: &Scenario, words: &str) -> Expected {
+fn expected(scenario: &Scenario, words: &str, origin: Origin) -> Expected {
     let mut scenario = scenario.clone();
     scenario.expect = Expectation::Holds;
     let mut claim = None;
     for word in words.split(',') {
         match word {
             "holds" => {}
+            "lost" => scenario.expect = Expectation::Lost,
             "any" => scenario.expect = Expectation::Any,
             "violates" => claim = Some(Claim::SomeViolation),
             "violates=loss" => scenario.expect = Expectation::Violates(LOSS.to_owned()),
@@ -304,7 +289,12 @@ fn expected(scenario: &Scenario, words: &str) -> Expected {
             _ => panic!("the table expects {word}"),
         }
     }
-    Expected::of(&scenario, None, claim)
+    let expected = Expected::of(&scenario, None, claim);
+    if origin == Origin::Servers {
+        expected.on_servers()
+    } else {
+        expected
+    }
 }
 
 fn answer(scenario: &Scenario, origin: Origin, found: &[&str]) -> Answer {
@@ -318,7 +308,10 @@ fn answer(scenario: &Scenario, origin: Origin, found: &[&str]) -> Answer {
             "proof" => answer.extent = Extent::AllStates(100),
             "limit" => answer.extent = doubt(Doubt::Incomplete),
             "vacuous" => answer.extent = doubt(Doubt::VacuousProof),
-            "unconfirmed" => answer.extent = doubt(Doubt::UnconfirmedLoss),
+            "retry" => {
+                let cause = Cause::allowed(Allowed::NoIdempotence, "");
+                answer.outcomes.push(Outcome::new("no-duplicate", "m1", "", cause));
+            }
             "unfinished" => answer.extent = doubt(Doubt::Unfinished),
             "allowed" => {
                 let cause = Cause::of_premise(Premise::NotCommitted);
@@ -338,9 +331,6 @@ fn answer(scenario: &Scenario, origin: Origin, found: &[&str]) -> Answer {
 
 fn violate(answer: &mut Answer, property: &str, cause: Cause) {
     answer.violated.get_or_insert(property.to_owned());
-    answer.violations.push(Violation {
-        property: property.to_owned(),
-        bug: cause.name(),
-    });
+    answer.violations.push(property.to_owned());
     answer.outcomes.push(Outcome::new(property, "m1", "", cause));
 }

@@ -7,7 +7,7 @@ use crate::folder::Folder;
 #[test]
 fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
     let folder = Folder::new();
-    let ran = folder.line("explore kafka-14292 --runs 10 -v");
+    let ran = folder.line("explore kafka-14292 --sampler swarm --runs 10 -v");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     expect![[r#"
         verdict    STUCK: one clean shutdown can keep a broker from shutting down.
@@ -30,7 +30,7 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
         exit code  0, because the scenario or --expect expects a violation of shutdown-ends
         note       the trace has a simpler cluster than your scenario
         new bugs   not searched, because the search ended here. `--fail-on new` searches on
-        again      sim explore kafka-14292 --runs 10 --seed 0
+        again      sim explore kafka-14292 --sampler swarm --runs 10 --seed 0
 
         kraft-4.4: 1,075 events in 10 runs.
         kraft-4.4: shutdown-ends is violated, in 7 events, shrunk to 7: broker 1 is still running after it was asked to stop
@@ -38,7 +38,7 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
         kraft-4.4: acknowledged records are gone in 1 of 10 runs, first with seed 3.
         How thorough: 9 of 9 fault kinds fired, 40 of 108 switches read, 13 of 18 witnesses, 8,000 new states per 1,000 runs at the end.
     "#]].assert_eq(&ran.stdout);
-    let ran = folder.line("explore kafka-14292 --runs 10 --format json");
+    let ran = folder.line("explore kafka-14292 --sampler swarm --runs 10 --format json");
     let search = r#""seed":null,"property":"shutdown-ends""#;
     assert!(
         ran.stdout.contains(search) && ran.stdout.contains(r#""search":{"distinct_states":"#),

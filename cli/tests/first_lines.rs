@@ -349,7 +349,7 @@ fn the_number_of_replicas_is_not_blamed_if_all_brokers_lose_power() {
 #[test]
 #[ignore = "slow"]
 fn the_search_for_a_harm_stays_within_the_timeouts_of_a_smaller_scenario() {
-    let ran = folder().line("explore kafka-15221 --runs 1");
+    let ran = folder().line("explore kafka-15221 --sampler swarm --runs 1");
     assert!(
         ran.code == 0 && ran.stdout.contains("isr-complete"),
         "{}{}",

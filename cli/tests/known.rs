@@ -32,7 +32,7 @@ pub fn names(violations: &Value) -> Vec<&str> {
 #[ignore = "slow"]
 fn seeds_are_grouped_by_their_defects_with_any_number_of_threads_and_shards() {
     let folder = folder_with("mixed-operations.ron");
-    let line = "explore mixed-operations.ron --keep-going --runs 24";
+    let line = "explore mixed-operations.ron --keep-going --sampler swarm --runs 24";
     let whole = folder.line(&format!("{line} --jobs 1"));
     assert!(whole.stdout.contains("sim list bugs moved-elr"), "{}", whole.stdout);
 

@@ -48,7 +48,7 @@ fn ascii_has_no_drawings() {
     let folder = Folder::new();
     for line in [
         "list properties no-committed-loss --ascii",
-        "explore --seed 7 --runs 200 --ascii",
+        "explore --seed 7 --sampler swarm --runs 200 --ascii",
         "list --ascii",
     ] {
         let stdout = folder.line(line).stdout;
@@ -92,7 +92,11 @@ fn commands_without_korean_texts_say_so_once() {
 #[test]
 fn the_width_of_the_terminal_does_not_change_pipes() {
     let folder = Folder::new();
-    for line in ["list releases", "explore --help", "explore --seed 7 --runs 200"] {
+    for line in [
+        "list releases",
+        "explore --help",
+        "explore --seed 7 --sampler swarm --runs 200",
+    ] {
         let words: Vec<&str> = line.split_whitespace().collect();
         let mut narrow = folder.command(&words);
         let narrow = ran(narrow.env("COLUMNS", "50").output().expect("the program was built"));
@@ -106,8 +110,8 @@ fn json_is_one_object_on_one_line() {
     for line in [
         "list releases",
         "list settings",
-        "explore --seed 7 --runs 200",
-        "check --release hw-truncation",
+        "explore --seed 7 --sampler swarm --runs 200",
+        "check smallest --release hw-truncation",
         "spec kip-320",
         "spec zab --faults kill=1",
         "selfcheck --seeds 1",

@@ -23,10 +23,10 @@ fn check(words: &str) {
 
 #[test]
 fn the_parts_give_the_answer_of_one_run() {
-    check("explore --seed 7 --runs 300");
-    check("explore tour --release hw-truncation --seed 200 --runs 120 --keep-going --expect any");
+    check("explore --seed 7 --sampler swarm --runs 300");
+    check("explore tour --release hw-truncation --seed 200 --sampler swarm --runs 120 --keep-going --expect any");
     check("explore tour --set min.insync.replicas=1 --runs 60 --sampler pct --expect any");
-    check("explore kafka-14292 --runs 12");
+    check("explore kafka-14292 --sampler swarm --runs 12");
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn bugs_are_tried_on_several_machines() {
 #[test]
 fn parts_with_the_spellings_of_earlier_releases_are_merged() {
     let folder = Folder::new();
-    let words = "explore tour --release kraft-4.4 --format human --runs 20";
+    let words = "explore tour --release kraft-4.4 --format human --sampler swarm --runs 20";
     for (part, earlier) in [
         (0, r#""--preset","kraft-4.4","--format","text""#),
         (1, r#""--preset","kraft-4.4","--format","human""#),
@@ -61,7 +61,12 @@ fn parts_with_the_spellings_of_earlier_releases_are_merged() {
 #[test]
 fn missing_parts_are_named() {
     let folder = Folder::new();
-    save(&folder, "explore tour --release kraft-4.4 --runs 40", 1, 4);
+    save(
+        &folder,
+        "explore tour --release kraft-4.4 --sampler swarm --runs 40",
+        1,
+        4,
+    );
     let ran = folder.line("merge part1");
     assert_eq!(ran.code, 3);
     expect![[r#"
@@ -73,8 +78,18 @@ fn missing_parts_are_named() {
 #[test]
 fn other_files_are_refused() {
     let folder = Folder::new();
-    save(&folder, "explore tour --release kraft-4.4 --runs 20", 0, 2);
-    save(&folder, "explore tour --release kraft-3.9 --runs 20", 1, 2);
+    save(
+        &folder,
+        "explore tour --release kraft-4.4 --sampler swarm --runs 20",
+        0,
+        2,
+    );
+    save(
+        &folder,
+        "explore tour --release kraft-3.9 --sampler swarm --runs 20",
+        1,
+        2,
+    );
     folder.write("cut", folder.read("part0").split_at(4_000).0);
     folder.write("notes", "hello\n");
     let refused = |line: &str| {

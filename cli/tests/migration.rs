@@ -136,7 +136,7 @@ fn a_search_can_restart_a_broker_in_another_mode_out_of_order() {
         let rest =
             r#"topics: [(name: "t", assignment: [[1, 2]])], faults: (admin: [RestartAs(node: 1, mode: ZooKeeper)])"#;
         folder.write("m.ron", format!("({cluster}, {rest}, {migration})"));
-        folder.line("explore m.ron --runs 20 --property isr-recovers")
+        folder.line("explore m.ron --sampler swarm --runs 20 --property isr-recovers")
     };
     // A broker that has left the migration does not register with the KRaft controller.
     let ran = search("migration: (phase: DualWrite)");

@@ -107,7 +107,7 @@ fn a_release_has_the_bugs_that_were_fixed_later() {
 #[test]
 fn a_search_prints_the_release_that_was_asked_for() {
     let text = Folder::new()
-        .line("explore tour --release 3.4 --faults kill=1 --runs 1")
+        .line("explore tour --release 3.4 --faults kill=1 --sampler swarm --runs 1")
         .stdout;
     assert!(text.contains("model of Kafka 3.4 (KRaft)"), "{text}");
 }

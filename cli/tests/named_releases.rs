@@ -131,8 +131,16 @@ fn a_search_of_an_old_release_has_unclean_elections() {
             topics: [(name: "t", assignment: [[1, 2]])], state: (partitions: {"t": {0: (leader: 1, isr: [1])}}),
             clients: [Producer(id: "p", topic: "t", records: 1)], faults: (kill: 1), properties: ["no-acked-loss"])"#,
     );
-    assert_eq!(folder.line("explore search.ron --runs 100 --no-shrink").code, 1);
-    output(&folder, "explore search.ron --runs 100 --release zk-0.11");
+    assert_eq!(
+        folder
+            .line("explore search.ron --sampler swarm --runs 100 --no-shrink")
+            .code,
+        1
+    );
+    output(
+        &folder,
+        "explore search.ron --sampler swarm --runs 100 --release zk-0.11",
+    );
 }
 
 #[test]

@@ -23,24 +23,32 @@ fn column<'v>(list: &'v Value, key: &str) -> Vec<&'v str> {
 fn printed_words_mean_the_same_as_their_released_spellings() {
     for (command, current, released) in [
         (
-            "explore --runs 5 --release 4.4",
+            "explore --sampler swarm --runs 5 --release 4.4",
             "--faults crash=1,timeout=1",
             "--faults kill=1,expiry=1",
         ),
         (
-            "explore --runs 5 --release 4.4",
+            "explore --sampler swarm --runs 5 --release 4.4",
             "--faults power-loss=1,cut-links=2",
             "--faults power=1,cut=2",
         ),
         (
-            "explore --runs 5 --release 4.4",
+            "explore --sampler swarm --runs 5 --release 4.4",
             "--brokers 4 --partitions 2",
             "--set brokers=4 --set partitions=2",
         ),
-        ("explore --runs 5", "--release zookeeper", "--release zk-3.9"),
-        ("explore --runs 5", "--release KRaft", "--release kraft-4.4"),
         (
-            "check --max-states 50",
+            "explore --sampler swarm --runs 5",
+            "--release zookeeper",
+            "--release zk-3.9",
+        ),
+        (
+            "explore --sampler swarm --runs 5",
+            "--release KRaft",
+            "--release kraft-4.4",
+        ),
+        (
+            "check smallest --max-states 50",
             "--faults broker-crash=1",
             "--faults broker-kill=1",
         ),
@@ -205,7 +213,7 @@ fn compare_says_if_it_has_injected_no_fault() {
 
 #[test]
 fn list_of_releases_says_which_one_gets_later_fixes() {
-    let line = "explore --release kraft-3.2,4.4 --runs 5 --faults crash=1";
+    let line = "explore --release kraft-3.2,4.4 --sampler swarm --runs 5 --faults crash=1";
     check(line, 0, &["3.2, KRaft", "Kafka 3.2 is modelled as the last"], &[]);
     assert_eq!(json(&Folder::new(), line)["results"][0]["later_rules"]["named"], "3.2");
 }

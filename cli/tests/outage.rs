@@ -161,7 +161,10 @@ fn a_follower_outside_the_isr_catches_up_in_a_search() {
     let folder = Folder::new();
     folder.write("alone.ron", ALONE);
     folder.write("calm.ron", ALONE.replace("kill: 1, wipe: 1", ""));
-    for line in ["explore alone.ron --property isr-recovers --runs 3", "check calm.ron"] {
+    for line in [
+        "explore alone.ron --property isr-recovers --sampler swarm --runs 3",
+        "check calm.ron",
+    ] {
         let ran = folder.line(line);
         assert_eq!(ran.code, 0, "sim {line}\n{}{}", ran.stdout, ran.stderr);
     }

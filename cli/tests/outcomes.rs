@@ -83,7 +83,7 @@ fn acks_one_loses_a_record_with_one_crash_and_keeps_its_verdict_and_exit_code() 
         assert_eq!(result["helps"]["exhaustive"], true);
     }
     check(
-        "explore orders.ron --set acks=1 --faults kill=1 --runs 300",
+        "explore orders.ron --set acks=1 --faults kill=1 --sampler swarm --runs 300",
         0,
         &["lost: acks=1"],
     );
@@ -94,7 +94,7 @@ fn an_answer_fits_a_screen_and_its_row_again_repeats_it() {
     for line in [
         "explore orders.ron --set acks=1 --faults kill=1",
         "check orders.ron --faults reset=1",
-        "explore expected.ron --runs 50",
+        "explore expected.ron --sampler swarm --runs 50",
     ] {
         let folder = folder();
         let text = folder.line(line).stdout;
@@ -218,7 +218,9 @@ fn the_first_lines_name_what_a_question_asks_for_in_vain() {
             "no record vanishes after it was read",
         ),
     ] {
-        let text = Folder::new().line(&format!("explore tour --runs 20 {flags}")).stdout;
+        let text = Folder::new()
+            .line(&format!("explore tour --sampler swarm --runs 20 {flags}"))
+            .stdout;
         assert!(text.lines().take(2).any(|line| line.contains(words)), "{text}");
     }
 }
@@ -227,9 +229,12 @@ fn the_first_lines_name_what_a_question_asks_for_in_vain() {
 fn each_threshold_fails_for_its_causes() {
     let folder = folder();
     for (question, codes) in [
-        ("explore orders.ron --set acks=1 --faults kill=1 --runs 50", [0, 0, 1]),
+        (
+            "explore orders.ron --set acks=1 --faults kill=1 --sampler swarm --runs 50",
+            [0, 0, 1],
+        ),
         ("check orders.ron --faults reset=1", [0, 0, 1]),
-        ("explore expected.ron --runs 100", [0, 1, 1]),
+        ("explore expected.ron --sampler swarm --runs 100", [0, 1, 1]),
         (
             "explore expected.ron --release 4.4 --set truncation=high-watermark --sampler explorer",
             [1, 1, 1],
@@ -323,7 +328,11 @@ fn a_green_names_the_bugs_that_fit_and_that_the_model_lacks() {
         ("cleared-then-deleted.ron", "stale-elr-index"),
     ] {
         let names = |flags: &str| {
-            result(&folder(), &format!("explore {file} --runs 5 {flags}"), 0)["gaps"]
+            result(
+                &folder(),
+                &format!("explore {file} --sampler swarm --runs 5 {flags}"),
+                0,
+            )["gaps"]
                 .to_string()
                 .contains(bug)
         };

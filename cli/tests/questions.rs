@@ -38,7 +38,7 @@ fn settings_of_producers_reach_the_writes_of_a_script() {
 #[test]
 fn several_requests_in_flight_reorder_records() {
     let line = format!(
-        "explore tour --release 4.4 {IN_FLIGHT}=5 --property order-per-key --runs 200 --no-shrink --format json"
+        "explore tour --release 4.4 {IN_FLIGHT}=5 --property order-per-key --sampler swarm --runs 200 --no-shrink --format json"
     );
     check("", &line, 1, "order-per-key");
 }
@@ -129,8 +129,18 @@ fn the_names_that_answers_print_can_be_looked_up() {
 
 #[test]
 fn the_tour_has_the_usual_control_plane_of_a_release() {
-    check("", "explore tour --release 2.8 --runs 1", 0, "Kafka 2.8 (ZooKeeper)");
-    check("", "explore tour --release 3.3 --runs 1", 0, "Kafka 3.3 (KRaft)");
+    check(
+        "",
+        "explore tour --release 2.8 --sampler swarm --runs 1",
+        0,
+        "Kafka 2.8 (ZooKeeper)",
+    );
+    check(
+        "",
+        "explore tour --release 3.3 --sampler swarm --runs 1",
+        0,
+        "Kafka 3.3 (KRaft)",
+    );
 }
 
 #[test]

@@ -136,7 +136,7 @@ fn each_timed_command_names_a_switch_that_it_does_not_follow() {
         "run notes.sh --set older_claims=off",
         "run notes.sh --set older_claims=off --verify",
         "shell --set older_claims=off",
-        "explore x.ron --set older_claims=off --runs 1",
+        "explore x.ron --set older_claims=off --sampler swarm --runs 1",
         &format!(
             "test --set older_claims=off -- '{}' --version",
             env!("CARGO_BIN_EXE_sim")

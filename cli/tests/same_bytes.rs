@@ -21,7 +21,7 @@ fn threads_and_folders_change_nothing() {
     for line in [
         "explore --seed 7",
         "explore --seed 7 --format json",
-        "check --release hw-truncation",
+        "check smallest --release hw-truncation",
         "selfcheck --seeds 2",
         "mutants kip-101 --seeds 3 --check-max-states 5000 --control-events 5000",
         "mutants kip-101 --seeds 3 --check-max-states 5000 --control-events 5000 --format json",
@@ -75,7 +75,7 @@ fn answers_name_no_absolute_path_and_no_time_of_day() {
     for line in [
         "explore --seed 7",
         "list settings",
-        "check --release hw-truncation",
+        "check smallest --release hw-truncation",
         "run 08-preferred-leaders --show describe",
     ] {
         let ran = folder.line(line);

@@ -234,7 +234,7 @@ fn signs_of_a_word_processor_and_control_characters_are_named() {
             exit 4
         "#]],
     );
-    let line = "explore control-characters.ron --runs 600 --property no-committed-loss --out x";
+    let line = "explore control-characters.ron --sampler swarm --runs 600 --property no-committed-loss --out x";
     let ran = folder.line(line);
     assert!(!(ran.stdout + &ran.stderr).contains(['\u{1b}', '\u{7}']));
     check(

@@ -68,7 +68,10 @@ fn the_json_has_the_real_exit_code_and_the_reason() {
     for (line, reason) in [
         (ALLOWED_LOSS, NO_FOLDER),
         ("run 09-crash --save loss.trace.ron", in_use),
-        ("explore pair.ron --runs 1 --save loss.trace.ron", in_use),
+        (
+            "explore pair.ron --sampler swarm --runs 1 --save loss.trace.ron",
+            in_use,
+        ),
         // These two would exit with 3 and 1, but the user has named the file.
         (
             "check pair.ron --faults kill=0 --max-states 2 --save-graph loss.trace.ron",
@@ -100,7 +103,7 @@ fn a_file_that_is_no_text_is_not_replaced() {
         "run 09-crash --save",
         "shrink loss.trace.ron --out",
         "check pair.ron --faults kill=0 --save-graph",
-        "explore pair.ron --runs 1 --save",
+        "explore pair.ron --sampler swarm --runs 1 --save",
         "report loss.trace.ron --out",
     ] {
         let ran = folder.line(&format!("{line} mine.png"));

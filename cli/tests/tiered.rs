@@ -146,7 +146,7 @@ fn a_crash_does_not_bring_back_the_offsets_that_were_given_up() {
         faults: (kill: 2, admin: [AlterConfig(topic: "t", key: "remote.storage.enable", value: false)])"#;
     check(
         &scenario(r#""retention.ms": -1"#, fields),
-        "explore t.ron --runs 2000",
+        "explore t.ron --sampler swarm --runs 2000",
         0,
         "none found",
     );

@@ -283,7 +283,7 @@ fn auto_join_replaces_a_disk_and_only_a_stopped_voter_stays_removed() {
 fn an_old_broker_gives_the_cluster_its_levels_and_a_warning() {
     let folder = Folder::new();
     folder.write("old-broker.ron", include_str!("upgrades/old-broker.ron"));
-    let ran = folder.line("explore old-broker.ron --property isr-complete --runs 300 --seed 1");
+    let ran = folder.line("explore old-broker.ron --property isr-complete --sampler swarm --runs 300 --seed 1");
     assert!(
         ran.stderr.contains("Kafka would refuse a node of 3.6"),
         "{}",
@@ -415,7 +415,7 @@ fn a_leader_of_the_quorum_resigns_without_a_majority_once_it_has_a_release_that_
 fn a_search_says_first_that_coordinators_do_not_follow_an_upgrade() {
     let fields =
         r#"clients: [Member(id: "m", group: "g", topic: "t")], faults: (admin: [RestartAs(node: 1, release: "4.4")])"#;
-    let ran = cluster("3.9", ONE, fields).line("explore s.ron --runs 1 --expect any");
+    let ran = cluster("3.9", ONE, fields).line("explore s.ron --sampler swarm --runs 1 --expect any");
     let first = ran.stdout.lines().next().unwrap_or_default();
     assert!(
         first.contains("the upgrade of group and transaction coordinators"),

@@ -53,14 +53,18 @@ fn written_files_are_valid() {
         ),
         ("run tour --show logs --write-expected logs", "logs", "table of logs"),
         ("check one-broker.ron --save-graph all.dot", "all.dot", "graph"),
-        ("explore tour --runs 1 --save part", "part", "part"),
+        ("explore tour --sampler swarm --runs 1 --save part", "part", "part"),
         ("report moved-elr --out page.html", "page.html", "web page"),
     ] {
         let written = folder.line(line);
         assert!(folder.path().join(file).exists(), "{line}: {written:?}");
         check_valid(&folder, file, kind);
     }
-    for command in ["list faults", "explore tour --release 4.4 --runs 1", "run tour"] {
+    for command in [
+        "list faults",
+        "explore tour --release 4.4 --sampler swarm --runs 1",
+        "run tour",
+    ] {
         folder.write("answer.json", folder.line(&format!("{command} --format json")).stdout);
         check_valid(&folder, "answer.json", "JSON output of sim");
     }

@@ -128,6 +128,7 @@ examples! {
     "mechanisms/tiered",
     "worlds/disk-faults",
     "worlds/reordering",
+    "worlds/smallest",
     "worlds/two-kills",
 }
 

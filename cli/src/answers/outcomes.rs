@@ -56,7 +56,7 @@ pub fn save(
 pub fn print(out: &mut Output, lines: &[Line]) {
     for line in lines {
         let text = match line {
-            // This row explains the exit code 0, which a file that is not saved has replaced.
+            // A file that is not saved can replace the exit code that this row explains.
             Line::Prose("exit code", _) if out.files.exit(Exit::Expected) != Exit::Expected => continue,
             Line::Prose(label, text) if out.wraps() => Line::Whole(label, text.clone()).to_string(),
             Line::Verdict(verdict, sentence) if out.wraps() => {
@@ -127,8 +127,7 @@ pub fn label_and_text(line: Line) -> (&'static str, String) {
 ///
 /// # JSON: Outcomes
 ///
-/// `outcomes` lists what can happen to the records, the worst first (see `docs/checking.md`). It also has what Kafka allows, which
-/// `verdict` does not count. Each has these keys.
+/// `outcomes` lists what can happen to the records, the worst first (see `docs/checking.md`). Each has these keys.
 ///
 /// - `outcome`: `lost`, `duplicated`, `reordered`, `read-then-gone`, `broken-transaction`, `skipped-offset`, `stuck` or `delayed`. It is
 ///   `broken-invariant` if no search has reached a harm from a violation.
@@ -137,7 +136,7 @@ pub fn label_and_text(line: Line) -> (&'static str, String) {
 /// - `faults`, `further_crashes`: The faults of its run by kind, and how many of its crashes exceed the fault budget.
 /// - `delays`: What must be late for a loss. Null for other outcomes, and if no search has found that out.
 /// - `stage`: The stage of `sim explore` that has found it (see `docs/search.md#stages`).
-/// - `only_by_stored_trace`: Always false, because no stored trace takes part in a search. It remains for scripts of earlier releases.
+/// - `needs_lag`: True if the faults do this only when followers lag. `faults` then also has the timeouts of those followers.
 /// - `property`, `reason`, `story`, `trace`: The property that its run violates and how, its main steps, and the path of its trace.
 pub fn json(outcomes: &[Outcome]) -> Value {
     each(outcomes, |outcome| {
@@ -156,13 +155,13 @@ pub fn json(outcomes: &[Outcome]) -> Value {
             "further_crashes": outcome.further_crashes,
             "delays": outcome.delays.as_ref().map(|delays| each(delays, |delay| phrases::delay(*delay).into())),
             "stage": outcome.stage.map(SearchStage::name),
-            "only_by_stored_trace": outcome.is_from_stored_trace,
+            "needs_lag": outcome.needs_lag.then_some(true),
             "property": outcome.property,
             "reason": outcome.reason,
             "story": outcome.story,
             "trace": outcome.trace,
         });
-        sparse(&["stage"], json)
+        sparse(&["stage", "needs_lag"], json)
     })
 }
 

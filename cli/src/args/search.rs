@@ -10,7 +10,7 @@ use crate::args::parse;
 #[command(after_long_help = "\
 `explore` says whether a record can be lost, duplicated, reordered or gone after it was read, and whether the cluster can get stuck. \
 Each such outcome is allowed by the settings, a known bug, or NEW. Without a scenario, it runs the built-in scenario `tour`, one \
-partition on three brokers. If you give no release either, it compares old and new Kafka. With several releases, it searches each \
+partition on three brokers. Without any question, it demonstrates old and new Kafka. With several releases, it searches each \
 one, and prints a table.
 
 Examples:
@@ -19,12 +19,12 @@ Examples:
   $ sim explore --release 3.9 --faults power=1,timeout=2 --fail-on new
   $ sim explore --seed 7
 
-The exit code is 1 if a checked property is violated, and the scenario does not expect that. A loss with acks=1 violates none. With \
---fail-on, the causes of the outcomes decide instead. In the JSON, the key `answer` has the verdict.
+The exit code is 1 if the verdict names damage, unless the scenario expects it or --fail-on accepts its cause. In the JSON, the key \
+`answer` has the verdict.
 
 By default, four stages take turns: all runs with few delays, all states if that is quick, runs that are guided towards a loss, \
-and up to 63 seeds, each of which starts many runs. With --runs, --sampler, --shard or --save, it only runs the seeds. Each is then a single run of the \
-strategy `swarm`, unless --sampler names another one. -v prints the late messages, the outcomes that you did not ask about, the events of each stage, and how much the runs covered.
+and up to 63 seeds, each of which starts many runs. --runs, --shard and --save add single runs of the strategy `swarm` behind these stages. \
+--sampler runs only its own seeds. -v prints the late messages, the outcomes that you did not ask about, the events of each stage, and how much the runs covered.
 
 A seed that meets a known bug runs again with the fix of that bug, so that it cannot hide another one. If there is no fix, only that run ends.
 
@@ -39,7 +39,7 @@ pub struct Explore {
     /// First seed.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]
     pub seed: u64,
-    /// Number of seeds. Each seed is then a single run.
+    /// Number of single runs to add to the default search.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::count)]
     pub runs: Option<u64>,
     /// Time limit, instead of a number of seeds.
@@ -65,7 +65,7 @@ pub struct Explore {
     /// Folder for traces (default: out).
     #[arg(long, value_name = "DIR", hide_short_help = true)]
     pub out: Option<String>,
-    /// Sampling strategy: see `sim list samplers` (default: explorer, or swarm with --runs).
+    /// Sampling strategy: see `sim list samplers` (default: the four stages).
     #[arg(long, value_name = "NAME", hide_short_help = true)]
     pub sampler: Option<String>,
     /// Run only part I of N of the seeds, counted from 0.
@@ -77,7 +77,7 @@ pub struct Explore {
     /// Expected outcome, instead of the scenario's own.
     #[arg(long, value_enum)]
     pub expect: Option<Expect>,
-    /// Decide the exit code by the causes of the outcomes.
+    /// The causes of damage that give exit code 1 (default: any).
     #[arg(long, value_enum, value_name = "CAUSE", conflicts_with_all = ["expect", "no_shrink", "control_plane"])]
     pub fail_on: Option<FailOn>,
     /// Keep the trace as found. The search then ends at a known bug, too.
@@ -190,8 +190,10 @@ pub struct Merge {
 /// The outcome that the user expects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 pub enum Expect {
-    /// No property is violated.
+    /// There is no damage.
     Holds,
+    /// A record is lost, as the settings allow or by a known bug.
+    Lost,
     /// A property is violated.
     Violates,
     /// Any outcome.
@@ -212,8 +214,8 @@ pub enum FailOn {
 /// `sim check`
 #[derive(Args, Debug)]
 #[command(after_long_help = "\
-Without a scenario, `check` searches a smaller form of the scenario `tour`: two brokers, one record, one kill with a \
-restart.
+Without a scenario, `check` searches the scenario `tour`, as `explore` does. Without any question, it takes `smallest`: two brokers, \
+one record, and one crash.
 
 The search is symbolic: it keeps sets of states as a decision diagram, and covers all of them. A short \
 breadth-first search beside it finds the shortest trace of a shallow bug. --search, --reduce, --max-depth, \
@@ -222,7 +224,7 @@ breadth-first search beside it finds the shortest trace of a shallow bug. --sear
 Examples:
   $ sim check
   $ sim check two-kills --release hw-truncation
-  $ sim check --release kraft-4.4 --max-depth 6
+  $ sim check --release 4.4 --faults crash=1
 
 The exit code is 0 only if everything that was asked is decided. A search is INCONCLUSIVE, with exit code 3, if \
 it reaches a limit, if the search for endless loops does not fit into memory, or if the result would be vacuous: no record is ever acknowledged, \
@@ -230,7 +232,7 @@ or no run reaches a situation that the scenario requires in `witnesses`. Livenes
 can hold while liveness stays undecided. To ask only about safety, name its properties with --property.
 
 The lines below the verdict say what it does not cover. After a limit, `decided` has the largest fault budgets for which the check had \
-finished. A loss that the settings allow, for example with acks=1, has the verdict LOST, and exit code 0 unless you add `--fail-on any`.
+finished. A loss that the settings allow, for example with acks=1, has the verdict LOST and exit code 1, unless you accept it with `--fail-on bug`.
 
 More brokers or records cost comparatively little, but each further fault multiplies the work. No check that kills a member \
 of a controller quorum has finished, so use `--faults broker-crash=1` there, which spares the controllers.
@@ -277,7 +279,7 @@ pub struct Check {
     /// Time limit. A search that reaches it is inconclusive.
     #[arg(long, value_name = "TIME", allow_negative_numbers = true, value_parser = parse::time)]
     pub budget: Option<std::time::Duration>,
-    /// Decide the exit code by the causes of the outcomes.
+    /// The causes of damage that give exit code 1 (default: any).
     #[arg(long, value_enum, value_name = "CAUSE", conflicts_with_all = ["expect"])]
     pub fail_on: Option<FailOn>,
     /// Compare whole states instead of 64-bit fingerprints.

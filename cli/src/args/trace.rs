@@ -2,7 +2,7 @@
 
 use clap::{Args, ValueEnum};
 
-use super::OnOff;
+use super::{Expect, FailOn, OnOff};
 use crate::args::parse;
 
 /// `sim run`
@@ -41,6 +41,12 @@ pub struct Run {
     /// Check only this property; repeatable.
     #[arg(long, value_name = "NAME", hide_short_help = true)]
     pub property: Vec<String>,
+    /// Expected outcome, instead of the scenario's own.
+    #[arg(long, value_enum, conflicts_with_all = ["verify", "kafka"], hide_short_help = true)]
+    pub expect: Option<Expect>,
+    /// The causes of damage that give exit code 1 (default: any).
+    #[arg(long, value_enum, value_name = "CAUSE", conflicts_with_all = ["expect", "verify", "kafka"])]
+    pub fail_on: Option<FailOn>,
     /// Run this command afterwards, and print its effect on clients; repeatable.
     #[arg(long, value_name = "COMMAND")]
     pub then: Vec<String>,

@@ -12,11 +12,17 @@ use crate::exit::CommandResult;
 use crate::input;
 use crate::process::output::{Format, Output};
 use crate::report::{Report, each};
-use crate::subject::{Subject, subject};
+use crate::subject::{SMALLEST, Subject, subject};
 
-/// Draws the states of one scenario, or of a small version of the tour.
+/// Draws the states of one scenario.
 pub fn run(call: &mut Call<'_>, args: &Graph) -> CommandResult {
-    let Subject { scenario, given, .. } = subject(call, args.scenario.as_deref(), &args.faults, &args.property, false)?;
+    let Subject { scenario, given, .. } = subject(
+        call,
+        args.scenario.as_deref().unwrap_or(SMALLEST),
+        &args.faults,
+        &args.property,
+        false,
+    )?;
     let built = input::build_without_clock(&scenario, given)?;
     let cluster = Cluster::new(&built.config, &built.properties, &built.step_properties);
     let drawing = Drawing::of(&cluster, args.max_nodes.max(1));

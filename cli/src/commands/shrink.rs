@@ -4,7 +4,7 @@ use checker::explore::Found;
 use checker::shrink::{Minimal, Shrinker, Shrunk};
 use checker::watch::Violation;
 use models::config::TimeModel;
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::SearchEnd;
 use scenarios::diagnosis::case::checking;
 use serde_json::{Value, json};
 use sim_cluster::play::{FailingPlay, Removable};
@@ -30,7 +30,7 @@ pub fn run(call: &mut Call<'_>, args: &Shrink) -> CommandResult {
     let opened = loaded::load(call, &args.trace)?;
     let shrunk = shrink(&opened, call.settings.number("max-tries"))?;
     let ending = SearchEnd::complete_if(shrunk.minimal == Minimal::Proved);
-    let exit = SearchGoal::Proof.exit(ending, interrupt::is_requested());
+    let exit = ending.exit(interrupt::is_requested());
     let saved = save_trace(call, args, &opened, &shrunk);
     let path = saved.as_deref();
     call.answer(&ShrinkReport { opened, shrunk, path }, exit)

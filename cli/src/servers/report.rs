@@ -124,8 +124,8 @@ impl ServersReport {
         report
     }
 
-    fn of_answer(answer: &Answer, criteria: &Criteria<'_>, cluster: String) -> Self {
-        let exit = criteria.expected.exit(answer);
+    fn of_answer(answer: &Answer, cluster: String) -> Self {
+        let exit = answer.exit();
         let json_verdict = match exit {
             _ if answer.violated.is_some() => "violated",
             Exit::Inconclusive => "inconclusive",
@@ -167,15 +167,15 @@ impl ServersReport {
             partitions: played.partitions,
             journal: Some(played.journal),
             rows,
-            ..Self::of_answer(answer, criteria, cluster)
+            ..Self::of_answer(answer, cluster)
         }
     }
 
-    pub fn of_clean_search(runs: &[Played], unchecked: Vec<String>, answer: &Answer, criteria: &Criteria<'_>) -> Self {
+    pub fn of_clean_search(runs: &[Played], unchecked: Vec<String>, answer: &Answer) -> Self {
         Self {
             unchecked,
             rows: [vec![("records", records(runs))], remarks(runs)].concat(),
-            ..Self::of_answer(answer, criteria, runs[0].journal.cluster.clone())
+            ..Self::of_answer(answer, runs[0].journal.cluster.clone())
         }
     }
 

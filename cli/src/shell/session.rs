@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 use std::path::Path;
 
-use scenarios::diagnosis::answer::Exit;
 use scenarios::diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
+use scenarios::diagnosis::answer::{Exit, Expected, Verdict, timed};
 use sim_core::words::{counted, labelled_list};
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::{EnteredCommand, Notes};
@@ -12,6 +12,7 @@ use sim_shell::terminal::Pause;
 
 use super::history::{History, Undo};
 use super::lines::Source;
+use crate::answers::outcomes::label_and_text;
 use crate::exit::{CallError, CommandResult};
 use crate::process::interrupt;
 use crate::process::output::Output;
@@ -23,6 +24,8 @@ pub struct Session {
     exit: Exit,
     /// The output of the last command.
     last_lines: Vec<String>,
+    /// If the session ends with a verdict, the damage that it accepts.
+    expected: Option<Expected>,
     start: Start,
 }
 
@@ -42,6 +45,7 @@ impl Session {
             history: History::open(scenario.clone(), seed, pause)?,
             exit: Exit::Expected,
             last_lines: Vec::new(),
+            expected: None,
             start: Start {
                 scenario,
                 seed,
@@ -55,6 +59,12 @@ impl Session {
     pub fn look_in(mut self, folder: &str) -> Self {
         self.history.look_in(folder);
         self.start.folder = Some(folder.to_owned());
+        self
+    }
+
+    /// Lets the session end with a verdict if its commands have done damage.
+    pub fn expecting(mut self, expected: Expected) -> Self {
+        self.expected = Some(expected);
         self
     }
 
@@ -94,7 +104,21 @@ impl Session {
         if !self.last_lines.ends_with(&records) {
             records.iter().for_each(|line| out.verbatim(format!("{line}\n")));
         }
-        Ok(exit)
+        Ok(Exit::worst([exit, self.print_verdict(out)]))
+    }
+
+    /// Prints the verdict as comments of the transcript, and returns its exit code.
+    fn print_verdict(&self, out: &mut Output) -> Exit {
+        let Some(expected) = &self.expected else {
+            return Exit::Expected;
+        };
+        let answer = timed::answer_of_commands(self.history.terminal.cluster()).expecting(expected);
+        if answer.verdict() != Verdict::NoneFound {
+            for (label, text) in timed::text::summary(&answer).into_iter().map(label_and_text) {
+                out.verbatim(format!("# {label:<11}{text}\n"));
+            }
+        }
+        answer.exit()
     }
 
     /// Returns an outage that a known bug has prolonged.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use checker::properties::Harm;
-use scenarios::diagnosis::answer::{self, Answer, Cause, Doubt, Exit, Expected, Extent, Origin, Verdict, Violation};
+use scenarios::diagnosis::answer::{self, Answer, Cause, Claim, Doubt, Exit, Expected, Extent, Origin, Verdict};
 use scenarios::diagnosis::survey::ALLOWABLE;
 use sim_core::words::counted;
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
@@ -34,10 +34,14 @@ impl<'s> Criteria<'s> {
 
     pub fn counts(&self, outcome: &Outcome) -> bool {
         if outcome.allowed.is_none() {
-            return outcome.bug.is_none() || self.expected.fail_on() != Some(FailOn::New);
+            return outcome.bug.is_none() || self.expected.fail_on != FailOn::New;
         }
-        if let Some(threshold) = &self.expected.threshold {
-            return threshold.fail_on == FailOn::Any;
+        if self.expected.fail_on != FailOn::Any {
+            return false;
+        }
+        // A duplicate or a reordering that the settings allow counts only if the scenario asks about it.
+        if !matches!(outcome.harm, Harm::Duplicated | Harm::Reordered) {
+            return !matches!(self.expected.claim, Claim::Lost | Claim::Any);
         }
         let is_about_it = |property: &String| Harm::of(property) == outcome.harm;
         let mut strict = self
@@ -85,10 +89,7 @@ impl<'s> Criteria<'s> {
         });
         if self.counts(worst) {
             answer.violated = Some(property.to_owned());
-            answer.violations.push(Violation {
-                property: property.to_owned(),
-                bug: None,
-            });
+            answer.violations.push(property.to_owned());
         }
         answer
     }
@@ -102,7 +103,7 @@ impl<'s> Criteria<'s> {
 
     /// Changes the answer of a search that has not run all its seeds, so that it cannot pass without a violation.
     pub fn ended_early(&self, mut answer: Answer) -> Answer {
-        if answer.violations.is_empty() && self.expected.exit(&answer) == Exit::Expected {
+        if answer.violations.is_empty() && answer.exit() == Exit::Expected {
             let why = format!("the search has stopped early. Until then, {}", summary(&answer));
             answer.extent = Extent::Inconclusive(Doubt::Unfinished, why);
         }
@@ -126,6 +127,7 @@ impl<'s> Criteria<'s> {
         };
         Answer {
             origin: Origin::Servers,
+            expected: self.expected.clone(),
             ..Answer::new(self.scenario, Vec::new(), extent)
         }
     }

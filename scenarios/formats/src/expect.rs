@@ -29,6 +29,8 @@ pub enum ExpectationResult {
 /// Compares a verdict with an expectation.
 pub fn meets(expect: &Expectation, verdict: Verdict<'_>) -> ExpectationResult {
     match (expect, verdict) {
+        // A loss that the settings allow violates no property.
+        (Expectation::Lost, _) => meets(&Expectation::Holds, verdict),
         (Expectation::Holds | Expectation::Any, Verdict::Holds | Verdict::NoneFound) => ExpectationResult::AsExpected,
         (Expectation::Any, Verdict::Violated(_)) => ExpectationResult::AsExpected,
         (Expectation::Holds, Verdict::Violated(_)) => ExpectationResult::Unexpected,

@@ -82,9 +82,8 @@ pub(super) fn joined<D>(first: Findings<D>, second: Findings<D>) -> Findings<D> 
     } else {
         (first, second)
     };
-    worse.exit = Exit::worst([worse.exit, other.exit]);
     worse.answer.include(other.answer);
-    worse
+    Findings::new(worse.answer, worse.details)
 }
 
 /// Repeats the worst runs in the large cluster. One that does not fit, or for which no time is left, keeps its small cluster, and the answer says so.

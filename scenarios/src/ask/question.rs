@@ -62,14 +62,14 @@ pub struct Question {
 pub struct Sampling {
     pub strategy: Strategy,
     pub sampler: SamplerKind,
+    /// If the default stages run once before the single runs, the number of their seeds.
+    seeds_of_stages: Option<u64>,
     /// The index of the part of the seeds that this call runs, and the number of parts.
     pub shard: (u64, u64),
     /// The runs of all parts, which replace the seeds.
     pub saved_runs: Option<Vec<Run>>,
     /// Whether a violation is shrunk.
     pub shrinks: bool,
-    /// Whether a seed that meets a known bug runs again with its fix. Otherwise that violation ends the search.
-    pub passes_known_bugs: bool,
     pub repeats: Repeats,
     /// The harms that the user asks about, although no selected property does.
     pub also_asked: &'static [Harm],
@@ -95,7 +95,6 @@ pub enum Repeats {
     None,
     /// Those that have lost a record, and the first ones.
     Some,
-    All,
 }
 
 /// The options of [`check`](super::check()).
@@ -177,10 +176,10 @@ impl Question {
                     Strategy::Default
                 },
                 sampler: SamplerKind::Swarm,
+                seeds_of_stages: None,
                 shard: (0, 1),
                 saved_runs: None,
                 shrinks: true,
-                passes_known_bugs: true,
                 repeats: Repeats::Some,
                 also_asked: &[],
                 seeks_remedy: true,
@@ -195,6 +194,39 @@ impl Question {
                 kills_only_brokers: false,
             },
         }
+    }
+
+    /// Adds so many single runs behind the default stages. A script has only such runs.
+    #[doc(hidden)]
+    pub fn add_single_runs(&mut self, runs: u64) {
+        if self.sampling.strategy == Strategy::Default {
+            self.sampling.seeds_of_stages = Some(self.seeds);
+            self.sampling.strategy = Strategy::SingleRuns;
+        }
+        self.seeds = runs;
+    }
+
+    /// Returns the question for the default stages that come before the single runs. Only the first of several parts runs them.
+    pub(super) fn for_stages(&self) -> Option<Self> {
+        let seeds = self.sampling.seeds_of_stages.filter(|_| self.sampling.shard.0 == 0)?;
+        Some(Self {
+            seeds,
+            keeps_going: false,
+            sampling: Sampling {
+                strategy: Strategy::Default,
+                seeds_of_stages: None,
+                shard: (0, 1),
+                saved_runs: None,
+                ..self.sampling.clone()
+            },
+            ..self.clone()
+        })
+    }
+
+    /// Whether the default stages search this question, in this part or in another one.
+    #[doc(hidden)]
+    pub fn has_stages(&self) -> bool {
+        self.sampling.strategy == Strategy::Default || self.sampling.seeds_of_stages.is_some()
     }
 
     /// Returns the seed at a place among those of the search.

@@ -35,7 +35,7 @@ pub(super) fn ask<D>(question: &Question, host: &dyn Host, search: SearchOf<D>) 
         answer.withdraw_for_open_bugs();
     }
     if was_all_clear && !answer.is_all_clear() {
-        findings.exit = question.expected.exit(answer);
+        findings.exit = answer.exit();
     }
     Ok(findings)
 }

@@ -6,7 +6,7 @@ use sim_formats::build::ClusterSetup;
 
 use super::host::{Host, Stop};
 use super::question::{Question, Strategy};
-use crate::diagnosis::answer::{Answer, Exit, Outcome};
+use crate::diagnosis::answer::{Answer, Claim, Doubt, Exit, Extent, Outcome};
 use crate::diagnosis::judge::Judge;
 use crate::diagnosis::survey::{RaceGoal, Survey};
 
@@ -15,7 +15,7 @@ use crate::diagnosis::survey::{RaceGoal, Survey};
 pub struct Findings<D> {
     /// What can happen to the records and why, and how far that was searched.
     pub answer: Answer,
-    /// Whether the answer meets the expectation. Its `code` is the exit code of `sim`.
+    /// Whether the answer passes. Its `code` is the exit code of `sim`.
     pub exit: Exit,
     /// The runs and the counts behind the answer, for the JSON of `sim`.
     #[doc(hidden)]
@@ -45,8 +45,8 @@ impl<'s> Search<'s> {
             tries_max: question.tries_max,
             bytes_max: question.exhaustive.bytes_max,
             is_stopped: is_overdue,
-            // A threshold asks for the cause, so the bugs that later releases have fixed count as known, too.
-            knows_fixed_bugs: question.expected.threshold.is_some(),
+            // If the cause decides, the bugs that later releases have fixed count as known, too.
+            knows_fixed_bugs: question.expected.depends_on_cause(),
             ..Judge::of(&question.scenario)
         };
         Self {
@@ -73,9 +73,9 @@ impl<'s> Search<'s> {
         }
     }
 
-    /// Returns how long the guided search goes on. A threshold asks for the cause of each loss, so one loss does not answer it.
+    /// Returns how long the guided search goes on. If the cause of each loss decides, one loss does not answer the question.
     pub(crate) fn race_goal(&self) -> RaceGoal {
-        if self.question.expected.threshold.is_some() {
+        if self.question.expected.depends_on_cause() {
             RaceGoal::AllCauses
         } else {
             RaceGoal::MainLoss
@@ -84,8 +84,31 @@ impl<'s> Search<'s> {
 
     pub fn findings<D>(&self, mut answer: Answer, details: D) -> Findings<D> {
         answer.is_interrupted = self.host.stop() == Some(Stop::Interrupt);
-        let exit = self.question.expected.exit(&answer);
-        Findings { answer, exit, details }
+        answer.expected.clone_from(&self.question.expected);
+        doubt_without_producer(&mut answer);
+        Findings::new(answer, details)
+    }
+}
+
+impl<D> Findings<D> {
+    pub(super) fn new(answer: Answer, details: D) -> Self {
+        Self {
+            exit: answer.exit(),
+            answer,
+            details,
+        }
+    }
+}
+
+/// A search without a producer says nothing about records, unless the user has limited it to other properties.
+fn doubt_without_producer(answer: &mut Answer) {
+    let scenario = &answer.scenario;
+    let is_about_records =
+        answer.expected.claim == Claim::Holds && scenario.properties.is_empty() && !scenario.topics.is_empty();
+    let is_clear = matches!(answer.extent, Extent::AllStates(_) | Extent::Sample(_));
+    if is_about_records && is_clear && answer.lacks_producer() {
+        let why = "the scenario has no producer, so it has no record to lose";
+        answer.extent = Extent::Inconclusive(Doubt::Incomplete, why.to_owned());
     }
 }
 

@@ -77,8 +77,6 @@ pub enum Gap {
     },
     /// The release has this bug, which loses a record, and the faults suffice for it.
     NotRuledOut(&'static str),
-    /// No follower lags in the scenario, but with so many timeouts of followers its faults lose a record.
-    LossWithLag(u8),
     /// A leader has lacked an acknowledged record that then returned. The search has tried no further fault in between.
     ReturningRecord,
     /// Each run that met this known bug or accepted risk ended there, because it has no fix.
@@ -290,7 +288,6 @@ impl Gap {
             Self::ClosedRace { bug, .. } | Self::Unmodelled { bug, .. } => ("bug", bug),
             Self::EndedRuns(known) => ("ended-runs", known),
             Self::NotRuledOut(bug) => ("bug", bug),
-            Self::LossWithLag(_) => ("mechanism", "lag"),
             Self::ReturningRecord => ("unjudged", "returning-record"),
             Self::Omitted(property) => ("omitted", property),
         }
@@ -323,10 +320,6 @@ impl fmt::Display for Gap {
             Self::NotRuledOut(bug) => write!(
                 f,
                 "these faults may be enough for a loss by a known bug: `sim list bugs {bug}`"
-            ),
-            Self::LossWithLag(timeouts) => write!(
-                f,
-                "if the followers lag, these faults do lose a record: add timeout={timeouts} to --faults"
             ),
             Self::ReturningRecord => {
                 f.write_str("a record can be missing until the cluster settles, and faults in that time were not tried")

@@ -28,17 +28,16 @@ use subject::ScenarioErrors;
 pub use subject::Subject;
 use subject::package;
 
-/// Runs these seeds of a scenario, and fails unless they meet its expectation.
+/// Searches a scenario as `sim explore --runs` does, and fails wherever that command would not exit with 0.
 ///
-/// A scenario with a script or a cold start runs with the virtual clock. Any other scenario is sampled from the settled
-/// cluster, within its fault budget.
+/// The default stages run once, and then a single run for each seed. A script runs once for each seed, with the virtual clock.
 ///
 /// # Panics
-/// If they do not. The message is the answer of `sim explore`, with the seed and the command that shows the shrunk trace.
+/// If the test fails. The message is the answer of `sim explore`, with the seed and the command that shows the shrunk trace.
 ///
 /// ```
 /// # use scenarios::testing::check_seeds;
-/// check_seeds("tour", 0..8);
+/// check_seeds("smallest", 0..8);
 /// ```
 #[track_caller]
 pub fn check_seeds(subject: impl Into<Subject>, seeds: Range<u64>) {
@@ -66,7 +65,7 @@ pub fn replay_all(folder: impl AsRef<Path>) {
 /// A module can have one test without a name. Others need one: `sim_test!(name_of_the_test: "path.ron", seeds =
 /// 0..64)`.
 ///
-/// With `fail_on = new`, `bug` or `any` behind the seeds, the causes of the outcomes decide, as with `--fail-on`.
+/// Any loss fails the test. `fail_on = bug` or `new` behind the seeds accepts some causes, as `--fail-on` does.
 #[macro_export]
 macro_rules! sim_test {
     ($path:literal, seeds = $seeds:expr $(, fail_on = $cause:ident)? $(,)?) => {

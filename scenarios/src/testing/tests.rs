@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
+use sim_formats::scenario::schema::{Expectation, FailOn, Faults, Scenario};
 use sim_formats::trace::TraceFile;
 use sim_text::input::quote::quoted;
 
@@ -25,17 +25,18 @@ fn lossy() -> Scenario {
     Scenario {
         expect: Expectation::Holds,
         properties: vec!["no-committed-loss".to_owned()],
+        faults: Faults {
+            kill: 2,
+            ..Faults::default()
+        },
         ..tour()[0].scenario.clone()
     }
 }
 
-/// Number of seeds that suffice for the oldest rules to lose a record.
-const ENOUGH: u64 = 4_000;
-
 #[test]
 fn a_failing_seed_is_told_kept_and_repeated() {
     let out = folder("told");
-    let failed = try_seeds(&Subject::from(&lossy()), 0..ENOUGH, &out).expect_err("the oldest rules lose a record");
+    let failed = try_seeds(&Subject::from(&lossy()), 0..8, &out).expect_err("the oldest rules lose a record");
     let FailureReason::Violated(finding) = &failed.why else {
         panic!("{failed}")
     };
@@ -53,10 +54,7 @@ fn a_failing_seed_is_told_kept_and_repeated() {
         told.contains(&format!("\nseed       {} of tour ", finding.seed)),
         "{told}"
     );
-    assert!(
-        told.contains(", none of which can be left out\n") && told.contains("\n\n  1  "),
-        "{told}"
-    );
+    assert!(told.contains("\n\n  1  "), "{told}");
     assert!(told.contains(": VIOLATED no-committed-loss\n"), "{told}");
     assert!(
         told.contains(&format!("\nreplay     sim replay {}\n", quoted(&path))),
@@ -78,11 +76,18 @@ fn an_expected_violation_passes_and_one_that_does_not_come_fails() {
         expect: Expectation::Violates("no-committed-loss".to_owned()),
         ..lossy()
     };
-    let passed = try_seeds(&Subject::from(&expected), 0..ENOUGH, &out).expect("it is expected");
-    assert!(passed.seed.is_some());
-    let failed = try_seeds(&Subject::from(&expected), 0..0, &out).expect_err("no seed, no loss");
+    try_seeds(&Subject::from(&expected), 0..8, &out).expect("it is expected");
+    let mut with_one_crash = expected;
+    with_one_crash.faults = Faults {
+        kill: 1,
+        ..Faults::default()
+    };
+    with_one_crash.preset = "kraft-4.4".to_owned();
+    let failed = try_seeds(&Subject::from(&with_one_crash), 0..8, &out).expect_err("one crash loses nothing");
     assert!(
-        matches!(&failed.why, FailureReason::NotFound(property) if property == "no-committed-loss"),
+        failed
+            .to_string()
+            .contains(": a violation of no-committed-loss was expected, but "),
         "{failed}"
     );
     assert!(!out.exists(), "nothing is kept of what was expected");
@@ -98,10 +103,7 @@ fn a_threshold_decides_by_the_cause() {
             .err()
             .map(|failed| failed.to_string())
     };
-    let FailureReason::Violated(finding) = try_seeds(&Subject::from(&lossy()), 0..ENOUGH, &out).unwrap_err().why else {
-        panic!("no seed loses a record")
-    };
-    let seeds = || finding.seed..finding.seed + 1;
+    let seeds = || 0..4;
     assert_eq!(failure(&lossy(), seeds(), FailOn::New), None);
     assert!(
         failure(&lossy(), seeds(), FailOn::Bug)
@@ -116,7 +118,7 @@ fn a_threshold_decides_by_the_cause() {
     assert!(
         failure(&expecting("kip-966"), seeds(), FailOn::Bug)
             .expect("the seeds fail")
-            .contains("expected   kip-966")
+            .contains("kip-966 was expected")
     );
     assert!(
         failure(&expecting("kip-1O1"), seeds(), FailOn::Bug)
@@ -137,16 +139,38 @@ fn a_threshold_decides_by_the_cause() {
 }
 
 #[test]
-fn a_green_result_that_reached_nothing_is_hollow() {
+fn a_result_without_a_required_witness_fails() {
     let calm = Scenario {
         witnesses: vec!["record-acked".to_owned(), "records-lost-by-disk".to_owned()],
-        ..builtin::find("tour").expect("it ships").scenario()
+        ..builtin::find("smallest").expect("it ships").scenario()
     };
-    let failed = try_seeds(&Subject::from(&calm), 0..4, &folder("hollow")).expect_err("no election is unclean here");
-    assert_eq!(
-        failed.to_string(),
-        "tour holds hollowly: none of the seeds 0..4 reaches records-lost-by-disk\n  try more of them, or more faults\n"
-    );
+    let failed = try_seeds(&Subject::from(&calm), 0..4, &folder("hollow")).expect_err("no disk loses a record here");
+    let first_line = "verdict    INCONCLUSIVE: no run reaches records-lost-by-disk\n";
+    assert!(failed.to_string().starts_with(first_line), "{failed}");
+}
+
+#[test]
+fn a_loss_that_only_the_default_stages_find_fails_without_any_option() {
+    let mut three_crashes = builtin::scenario("tour").expect("it ships");
+    three_crashes.faults = Faults {
+        kill: 3,
+        ..Faults::default()
+    };
+    let failed = try_seeds(&Subject::from(&three_crashes), 0..4, &folder("stages")).expect_err("a race loses a record");
+    assert!(failed.to_string().contains("forgotten-proposal"), "{failed}");
+}
+
+#[test]
+fn a_script_gets_its_random_faults() {
+    let mut scenario = builtin::scenario("one-write").expect("it ships");
+    check_seeds(&scenario, 0..2);
+    assert!(scenario.set("unclean.leader.election.enable", "true") && scenario.set("min.insync.replicas", "1"));
+    scenario.faults = Faults {
+        power_all: 1,
+        ..Faults::default()
+    };
+    let failed = try_seeds(&Subject::from(&scenario), 0..200, &folder("script")).expect_err("a blackout loses it");
+    assert!(failed.to_string().starts_with("verdict    LOST: "), "{failed}");
 }
 
 #[test]

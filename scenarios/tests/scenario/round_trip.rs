@@ -423,7 +423,7 @@ prop_compose! {
             expect: Expectation::default(),
             migration: None,
 allow_invalid: false,
-            earlier_model: false, fail_on: None, exact_release: None,
+            earlier_model: false, fail_on: None, followers_keep_up: false, exact_release: None,
             version: FORMAT_VERSION,
             prelude: None,
         }

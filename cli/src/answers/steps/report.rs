@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use scenarios::diagnosis::answer::Exit;
 use scenarios::diagnosis::answer::text::Line as Paragraph;
-use scenarios::diagnosis::answer::{self, Expected, timed};
+use scenarios::diagnosis::answer::{self, timed};
 use scenarios::diagnosis::gaps;
 use serde_json::{Value, json};
 use sim_classes::steps::InModel;
@@ -150,7 +150,7 @@ impl Report for StepsReport<'_> {
     /// - `other_order`: The steps of an order that does not meet a plain expectation, in words.
     /// - `harmed`: The acknowledged records that silent damage or a bug of the disks has cost, as `losses` in `sim.run/1`.
     /// - `kafka`: The version of Kafka, if its own classes have taken the steps. `sim replay` then gives this answer, too.
-    /// - `model`: Whether the model has their violation, as in `sim.explore/1`. Only `sim replay` asks that.
+    /// - `model`: Whether the model has their violation, as in `sim.explore/2`. Only `sim replay` asks that.
     fn json(&self) -> Value {
         let marks = self.marks;
         let line = |(at, line): (usize, &Line)| {
@@ -179,8 +179,7 @@ impl Report for StepsReport<'_> {
 
 impl StepsReport<'_> {
     pub fn exit(&self) -> Exit {
-        let answer = &self.outcome.answer;
-        Expected::of(&answer.scenario, None, None).exit(answer)
+        self.outcome.answer.exit()
     }
 
     /// Returns the cluster, and what the first line does not say about the orders.

@@ -69,11 +69,7 @@ impl AuditReport<'_> {
 
     fn has_unaccepted_loss(&self) -> bool {
         let base = &self.layout.cluster.base;
-        let stated = match self.args.fail_on {
-            Some(flag) => expected::of_flags(base, Some(flag), None).fail_on(),
-            None => base.fail_on,
-        };
-        let threshold = stated.unwrap_or(FailOn::Any);
+        let threshold = expected::of_flags(base, self.args.fail_on, None).fail_on;
         self.losses()
             .any(|cause| cause.map_or(threshold == FailOn::Any, |cause| cause.fails(threshold)))
     }

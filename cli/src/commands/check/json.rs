@@ -1,10 +1,10 @@
 //! The answer of `sim check` as JSON.
 
 use models::config::TimeModel;
-use scenarios::ask::{AcceptedLoss, Cycles, Verdict};
+use scenarios::ask::{Cycles, Verdict};
 use scenarios::diagnosis::search::Coverage;
 use serde_json::{Value, json};
-use sim_formats::build::{left_out, uncounted_losses};
+use sim_formats::build::left_out;
 
 use super::answer::{Bounds, CheckReport};
 use crate::answers::pairs::faults_json;
@@ -12,24 +12,19 @@ use crate::answers::search_report::{assumption_json, gap_json};
 use crate::answers::{harmed, outcomes};
 use crate::report::{each, sparse};
 
-/// # JSON: sim.check/1
+/// # JSON: sim.check/2
 ///
 /// The answer of `sim check` (see `docs/checking.md`).
 ///
-/// - `verdict`: `holds`, `violated` or `inconclusive`. It is `not-applicable`, with exit code 3, if no property applies.
 /// - `outcomes`, `helps`: See `docs/json.md#outcomes`.
-/// - `safety`, `liveness`: The verdict for each kind of property, or null if none was checked. `verdict` is the worse of the two.
+/// - `safety`, `liveness`: The verdict for each kind of property, or null if none was checked. The properties exempt what Kafka allows, so read
+///   `answer` to see whether a record is lost.
 /// - `properties`: Each has its `name` and `verdict`, and the numbers `violating_states` and `violating_steps`.
 /// - `not_applicable`: The properties that do not apply to the scenario.
 /// - `left_out`: The `name` of each property that was not checked, and whether Kafka has `promised` it.
-/// - `not_counted`: Records can be lost without violating a checked property.
-/// - `accepted_loss`: Its `verdict` says whether a loss that Kafka accepts exists: `found`, `none` or `undecided`. It is null without
-///   acknowledgements, or if `no-acked-loss` is checked. Its `premise` says why Kafka accepts the loss.
-/// - `promised_loss`: A record is lost without an excuse, but no selected property is about it. It has `reason`, `steps`, `trace` and
-///   the `known` bug.
 /// - `harmed`: The acknowledged records that silent damage or a bug of the disks has cost in the trace, as `losses` in `sim.run/1`.
 /// - `gaps`: See `docs/json.md#gaps`.
-/// - `assumes`: What an answer without a loss takes for granted, as in `sim.explore/1`.
+/// - `assumes`: What an answer without a loss takes for granted, as in `sim.explore/2`.
 /// - `witnesses`: The coverage goals, each with its `name`, whether it was `reached`, and its `depth`.
 /// - `hollow`: True if a required coverage goal was not reached, or if the main question was never exercised.
 /// - `bounds`: The size of the scenario, and the limits of the search.
@@ -59,7 +54,6 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         None
     };
     let json = json!({
-        "verdict": verdicts.overall().map_or("not-applicable", Verdict::word),
         "hollow": verdicts.is_vacuous,
         "distinct_states": states,
         "transitions": report.transitions,
@@ -71,7 +65,6 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
             "violating_steps": property.counted.violating_steps,
         })),
         "not_applicable": searched.checked.built.not_applicable,
-        "not_counted": if found.is_none() { uncounted_losses(scenario) } else { None },
         "witnesses": each(&report.witnesses, |(name, depth)| {
             json!({ "name": name, "reached": !answer.unreached.contains(name), "depth": depth })
         }),
@@ -89,8 +82,6 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
         "engine": if symbolic.is_some() { "symbolic" } else { "explicit" },
         "safety": verdicts.safety().map(Verdict::word),
         "liveness": verdicts.liveness().map(Verdict::word),
-        "accepted_loss": accepted_loss(searched),
-        "promised_loss": promised_loss(searched),
         "harmed": traced.map(harmed::of_case).filter(|losses| !losses.is_empty()),
         "gaps": each(&verdicts.gaps.all, gap_json),
         "assumes": each(&searched.answer.assumptions, assumption_json),
@@ -104,17 +95,9 @@ pub fn answer(searched: &CheckReport<'_>) -> Value {
 }
 
 /// The keys that the JSON has only with a value.
-const OPTIONAL: [&str; 7] = [
-    "assumes",
-    "not_applicable",
-    "not_counted",
-    "known",
-    "promised_loss",
-    "harmed",
-    "helps",
-];
+const OPTIONAL: [&str; 5] = ["assumes", "not_applicable", "known", "harmed", "helps"];
 
-/// # JSON: sim.check/1
+/// # JSON: sim.check/2
 ///
 /// `known` has these keys.
 ///
@@ -132,34 +115,4 @@ fn past_known(searched: &CheckReport<'_>) -> Value {
         Coverage::Events(_) => "undecided",
     });
     json!({ "violations": each(violations, |violation| violation.json([])), "others": others, "fixes": past.fixes, "gaps": each(&past.gaps, gap_json) })
-}
-
-fn accepted_loss(searched: &CheckReport<'_>) -> Value {
-    let unchecked = searched.checked.unchecked_loss.as_ref();
-    let loss = unchecked.filter(|loss| loss.premise.is_some());
-    let verdict = match searched.checked.outcome.accepted_loss {
-        AcceptedLoss::NotInQuestion => return Value::Null,
-        AcceptedLoss::Found(..) if loss.is_some() => "found",
-        AcceptedLoss::Found(..) | AcceptedLoss::Undecided => "undecided",
-        AcceptedLoss::None => "none",
-    };
-    json!({
-        "verdict": verdict,
-        "premise": loss.and_then(|loss| Some(loss.premise?.to_string())),
-        "reason": loss.map(|loss| &loss.case.found.violation.failure.reason),
-        "steps": loss.map(|loss| loss.case.found.decisions.len()),
-        "trace": loss.and(searched.files.decisive.as_deref()),
-    })
-}
-
-fn promised_loss(searched: &CheckReport<'_>) -> Option<Value> {
-    let unchecked = searched.checked.unchecked_loss.as_ref();
-    let loss = unchecked.filter(|loss| loss.premise.is_none())?;
-    let found = &loss.case.found;
-    Some(json!({
-        "reason": found.violation.failure.reason,
-        "steps": found.decisions.len(),
-        "trace": searched.files.decisive.as_deref(),
-        "known": loss.known,
-    }))
 }

@@ -24,19 +24,16 @@ use crate::process::crash;
 use crate::process::memory::MemoryLimit;
 use crate::search_host::SearchHost;
 use crate::settings::{Settings, Source};
-use crate::subject::{self, expect_on_tour};
+use crate::subject::{self, SMALLEST};
 use crate::{expected, input, overrides};
 use answer::{BROKER_KILL, CheckReport, Files};
 use checkpoint::Lock;
 
-/// Searches one scenario, or a small version of the tour.
+/// Searches one scenario.
 pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     apply_flags(call, args)?;
     let (faults, kills_only_brokers) = fault_words(&args.faults)?;
-    let mut subject = subject::subject(call, args.scenario.as_deref(), &faults, &args.property, args.small)?;
-    if args.scenario.as_deref() == Some(TOUR) {
-        expect_on_tour(&mut subject.scenario, &args.faults);
-    }
+    let subject = subject::subject(call, given(&call.settings, args), &faults, &args.property, args.small)?;
     let scenario = &subject.scenario;
     let mut question = question(&call.settings, args, scenario)?;
     question.exhaustive.kills_only_brokers = kills_only_brokers;
@@ -78,13 +75,16 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     call.answer(&searched, searched.exit)
 }
 
+/// Returns the scenario of the command line. A question without one is about the tour, as in `sim explore`.
+fn given<'a>(settings: &Settings, args: &'a Check) -> &'a str {
+    let has_question = !args.faults.is_empty() || !args.property.is_empty() || subject::changes_cluster(settings);
+    let default = if has_question { TOUR } else { SMALLEST };
+    args.scenario.as_deref().unwrap_or(default)
+}
+
 fn question(settings: &Settings, args: &Check, scenario: &Scenario) -> Result<Question, CallError> {
-    let mut question = Question::expecting(
-        scenario.clone(),
-        expected::of_flags(scenario, args.fail_on, args.expect),
-    );
-    question.jobs = settings.jobs();
-    question.tries_max = settings.number("max-tries");
+    let expected = expected::of_flags(scenario, args.fail_on, args.expect);
+    let mut question = subject::question(settings, scenario.clone(), expected, &args.property);
     question.has_deadline = args.budget.is_some();
     question.keeps_going = args.keep_going;
     let memory = MemoryLimit::new(settings.memory());
@@ -93,7 +93,6 @@ fn question(settings: &Settings, args: &Check, scenario: &Scenario) -> Result<Qu
     options.bytes_max = memory.of_symbolic_search();
     options.is_coarse = settings.reduces(Reduce::Coarse);
     options.is_eager = settings.reduces_eagerly();
-    options.bounds.max_states = Some(settings.number("max-states"));
     options.bounds.max_depth = args.max_depth;
     options.bounds.max_memory = Some(memory.of_search());
     options.bounds.exact = args.exact;

@@ -2,10 +2,9 @@
 
 use checker::properties::applies::summary;
 use checker::witness;
-use models::rules::{Features, Reads, Truncation};
+use models::rules::{Features, Reads};
 use scenarios::ask::{Cycles, SymbolicExtent, Verdict};
 use scenarios::diagnosis::answer;
-use scenarios::diagnosis::answer::Exit;
 use scenarios::diagnosis::answer::text::Line;
 use serde_json::Value;
 use sim_core::words::{counted, grouped};
@@ -26,7 +25,7 @@ use crate::settings::Settings;
 const NOTABLE_OMISSIONS_PPT: u64 = 1_000_000_000;
 
 impl Report for CheckReport<'_> {
-    const SCHEMA: &'static str = "sim.check/1";
+    const SCHEMA: &'static str = "sim.check/2";
 
     fn verdict(&self) -> Option<answer::Verdict> {
         Some(self.answer.verdict())
@@ -40,7 +39,6 @@ impl Report for CheckReport<'_> {
         };
         closing.extend(remarks(self));
         closing.extend(self.answer.new_bugs_line());
-        closing.extend(self.question.expected.exit_line(self.answer));
         if self.answer.head().is_none() || !out.is_short() {
             closing.push(self.again.clone());
         }
@@ -227,33 +225,6 @@ fn remarks(searched: &CheckReport<'_>) -> Vec<Line> {
     }
     if !scenario.properties.is_empty() && !searched.checked.built.not_applicable.is_empty() {
         lines.push(Line::Prose("note", summary(&searched.checked.built.not_applicable)));
-    }
-    // That no violation was expected goes without saying.
-    if searched.exit == Exit::Unexpected && searched.question.expected.expects_violation() {
-        let claim = &searched.question.expected.claim;
-        lines.push(Line::Prose("expected", format!("{claim}, and not this result")));
-    }
-    if let Some(threshold) = &searched.question.expected.threshold {
-        lines.extend(threshold.line(searched.answer));
-    }
-    if searched.args.scenario.is_none() && !searched.args.faults.is_empty() && scenario.brokers.len() == 2 {
-        let text = "this is the smallest cluster. For the three replicas of `explore`, begin with `sim check tour`";
-        lines.push(Line::Prose("note", text.to_owned()));
-    }
-    let is_smallest = searched.args.scenario.is_none() && searched.args.faults.is_empty();
-    let has_old_rules = scenario
-        .rules_in_force()
-        .is_ok_and(|rules| rules.features.truncation == Truncation::HighWatermark);
-    if is_smallest && has_old_rules && report.verdict == SearchVerdict::Holds {
-        let switches = pairs::set_flags(&scenario.switches);
-        lines.push(Line::Prose(
-            "note",
-            "this release loses a record with three brokers and two crashes".to_owned(),
-        ));
-        lines.push(Line::Whole(
-            "try",
-            format!("sim explore tour --release {}{switches}", scenario.preset),
-        ));
     }
     lines
 }

@@ -6,7 +6,7 @@ mod searched;
 use std::collections::BTreeSet;
 
 use models::config::TimeModel;
-use scenarios::diagnosis::answer::{Answer, Exit, Outcome, timed};
+use scenarios::diagnosis::answer::{Answer, Exit, Outcome, Verdict, timed};
 use serde_json::{Value, json};
 use sim_cluster::compare::{
     Counted, Difference, Plane, Row, Side, Unserved, acts_apart, follow_and_settle, side_of, steps_apart, under_preset,
@@ -345,8 +345,20 @@ struct CompareReport<'c> {
     answers: Vec<(String, Answer)>,
 }
 
+impl CompareReport<'_> {
+    /// Whether the sides end with other damage, or lose other records.
+    fn results_differ(&self) -> bool {
+        let results = self.sides.iter().zip(&self.outcomes).map(|(side, outcomes)| {
+            let harms = BTreeSet::from_iter(outcomes.iter().map(|outcome| outcome.harm));
+            let lost = BTreeSet::from_iter(side.losses.iter().flat_map(|loss| &loss.records));
+            (word(side, outcomes).word(), harms, lost)
+        });
+        BTreeSet::from_iter(results).len() > 1
+    }
+}
+
 impl Report for CompareReport<'_> {
-    const SCHEMA: &'static str = "sim.compare/1";
+    const SCHEMA: &'static str = "sim.compare/2";
 
     fn names_gaps(&self) -> bool {
         !self.answers.is_empty()
@@ -389,7 +401,9 @@ impl Report for CompareReport<'_> {
             print_difference(out, sides, difference, args.rows);
         }
         let outages_differ = outages_differ(sides);
-        if differ.is_empty() && outages_differ {
+        if differ.is_empty() && self.results_differ() {
+            out.line("\nThe steps are the same, but the results differ.");
+        } else if differ.is_empty() && outages_differ {
             out.line("\nThe outages differ.");
         } else if differ.is_empty() {
             writeln!(out, "\nNo difference{}.", experiment.limit());
@@ -412,7 +426,7 @@ impl Report for CompareReport<'_> {
         print_losses(out, sides);
     }
 
-    /// # JSON: sim.compare/1
+    /// # JSON: sim.compare/2
     ///
     /// The answer of `sim compare`.
     ///
@@ -421,7 +435,7 @@ impl Report for CompareReport<'_> {
     /// - `differences`, `first_difference`: Each `step` at which the sides differ, and the first of them. `cells` has a text for each
     ///   side, or null after its end. For a script, the times and the order of events are not compared.
     /// - `outages_differ`: Whether the time for which a partition has no leader differs by more than 100 ms between sides of a script.
-    /// - `verdicts`: The result of each side.
+    /// - `verdicts`, `results_differ`: The result of each side, and whether the sides end with other damage.
     fn json(&self) -> Value {
         let line = |row: &&Row| match row.time {
             Some(time) => format!("{}  {}", seconds(time), row.text),
@@ -444,6 +458,7 @@ impl Report for CompareReport<'_> {
             "first_difference": self.differ.first().map(Difference::step),
             "differences": each(&self.differ, difference),
             "outages_differ": outages_differ,
+            "results_differ": self.results_differ() || self.answers.windows(2).any(|pair| pair[0].1.verdict() != pair[1].1.verdict()),
             "verdicts": each(self.sides.iter().zip(&self.outcomes), |(side, all)| side_json(side, all, has_account)),
         });
         for (at, (name, answer)) in self.answers.iter().enumerate() {
@@ -548,6 +563,16 @@ fn print_outages(out: &mut Output, sides: &[Side]) {
     out.columns(&windows);
 }
 
+/// Returns the verdict of a side.
+fn word(side: &Side, outcomes: &[Outcome]) -> Verdict {
+    match outcomes.first() {
+        Some(worst) => worst.verdict(),
+        None if side.violation.is_some() => Verdict::Violated,
+        None if side.settled => Verdict::NoneFound,
+        None => Verdict::Inconclusive,
+    }
+}
+
 /// Describes the result of a side.
 fn verdict(side: &Side, outcomes: &[Outcome]) -> Vec<String> {
     let mut lines: Vec<String> = outcomes.iter().map(Outcome::event).collect();
@@ -564,11 +589,11 @@ fn verdict(side: &Side, outcomes: &[Outcome]) -> Vec<String> {
     lines
 }
 
-/// # JSON: sim.compare/1
+/// # JSON: sim.compare/2
 ///
 /// Each of `verdicts` has these keys.
 ///
-/// - `rules`, `verdict`: The side, and `violated` or `none-found`.
+/// - `rules`, `answer`: The side, and the word of its verdict.
 /// - `property`, `step`, `reason`: The violation.
 /// - `impossible`: The steps that this side does not allow.
 /// - `losses`: The lost records, as in `sim.run/1`.
@@ -591,7 +616,7 @@ fn side_json(side: &Side, outcomes: &[Outcome], has_account: bool) -> Value {
     });
     let json = json!({
         "rules": side.name,
-        "verdict": if violation.is_some() { "violated" } else { "none-found" },
+        "answer": word(side, outcomes).word(),
         "property": violation.map(|(_, violation)| violation.property),
         "step": violation.map(|(step, _)| step),
         "reason": violation.map(|(_, violation)| &violation.failure.reason),

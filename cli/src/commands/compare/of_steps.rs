@@ -1,6 +1,6 @@
 //! `sim compare` with a file of steps: plays them under each release, or under the named sets of rules, and prints one table.
 
-use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal, timed};
+use scenarios::diagnosis::answer::{Exit, SearchEnd, timed};
 use serde_json::{Value, json};
 use sim_core::words::counted;
 use sim_formats::preset::releases_of;
@@ -45,7 +45,7 @@ pub fn run(call: &mut Call<'_>, args: &Compare, steps: &Steps, variants: Vec<(St
         sides,
         ending,
     };
-    call.answer(&report, SearchGoal::NoFinding.exit(ending, interrupt::is_requested()))
+    call.answer(&report, ending.exit(interrupt::is_requested()))
 }
 
 struct ComparedSteps<'c> {

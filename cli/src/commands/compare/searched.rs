@@ -1,8 +1,8 @@
 //! Compares the sides of a scenario that has a fault budget and no script, by searching each of them.
 
 use models::config::TimeModel;
+use scenarios::diagnosis::answer::Answer;
 use scenarios::diagnosis::answer::text::{Comparison, Line, release_title};
-use scenarios::diagnosis::answer::{Answer, Extent};
 use serde_json::{Value, json};
 use sim_formats::build::build;
 use sim_formats::fixes::LaterRules;
@@ -76,19 +76,14 @@ pub fn lines(args: &Compare, answers: &[(String, Answer)]) -> Vec<Line> {
     lines
 }
 
-/// # JSON: sim.compare/1
+/// # JSON: sim.compare/2
 ///
-/// If the sides were searched, `verdict`, `property`, `step`, `reason` and `outcomes` are those of the search, and `verdict` can be
-/// `inconclusive`. The other keys above describe one run without faults. Each of `verdicts` then has these further keys.
+/// If the sides were searched, `answer`, `property`, `step`, `reason` and `outcomes` are those of the search. The other keys above
+/// describe one run without faults. Each of `verdicts` then has these further keys.
 ///
-/// - `answer`, `gaps`, `assumes`, `later_rules`: As in `sim.explore/1`.
+/// - `gaps`, `assumes`, `later_rules`: As in `sim.explore/2`.
 pub fn add_json(side: &mut Value, name: &str, answer: &Answer) {
-    let violation = answer.violated.as_ref().and(answer.head());
-    side["verdict"] = json!(match (&answer.violated, &answer.extent) {
-        (Some(_), _) => "violated",
-        (None, Extent::Inconclusive(..)) => "inconclusive",
-        (None, _) => "none-found",
-    });
+    let violation = answer.head();
     side["property"] = json!(violation.map(|outcome| &outcome.property));
     side["step"] = json!(violation.and_then(|outcome| Some(outcome.case.as_ref()?.found.decisions.len())));
     side["reason"] = json!(violation.map(|outcome| &outcome.reason));

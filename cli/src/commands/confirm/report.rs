@@ -1,7 +1,7 @@
 //! Prints the runs of `sim confirm` as text or JSON, and finds the exit code.
 
 use real::confirm::{Confirmation, Obstacle};
-use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::answer::{Exit, Verdict};
 use serde_json::{Value, json};
 
 use crate::process::output::Output;
@@ -32,14 +32,15 @@ impl ConfirmReport {
     }
 
     pub fn exit(&self) -> Exit {
-        match (
+        let verdict = match (
             self.seen(),
             self.count(|outcome| matches!(outcome, Confirmation::NotSeen(_))),
         ) {
-            (0, 0) => Exit::Inconclusive,
-            (0, _) => Exit::Unexpected,
-            _ => Exit::Expected,
-        }
+            (0, 0) => Verdict::NotForced,
+            (0, _) => Verdict::NotSeen,
+            _ => Verdict::Seen,
+        };
+        verdict.exit()
     }
 
     fn seen(&self) -> usize {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use real::plane::{Difference, Field, Part};
-use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{Exit, SearchEnd, Verdict};
 use serde::Serialize;
 use serde_json::{Value, json};
 use sim_classes::follow::Followed;
@@ -184,10 +184,8 @@ impl Differences {
 
     pub(super) fn exit(&self) -> Exit {
         let ending = SearchEnd::complete_if(self.searched.iter().all(|searched| searched.complete));
-        SearchGoal::NoFinding.exit(
-            ending.unless_found(self.has_new_difference()),
-            interrupt::is_requested(),
-        )
+        let verdict = Verdict::of_proof(ending.unless_found(self.has_new_difference()));
+        verdict.exit().unless_interrupted(interrupt::is_requested())
     }
 }
 

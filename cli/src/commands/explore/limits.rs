@@ -8,14 +8,12 @@ use crate::args::Explore;
 use crate::commands::Call;
 use crate::exit::{CallError, known};
 use crate::settings::{Settings, Source, samplers};
-use crate::{expected, input, trials};
+use crate::{expected, input, subject, trials};
 
 /// The default number of explorations of the tour. Together they take about a second.
 const EXPLORATIONS_OF_TOUR: u64 = 7;
 /// The same if the default search asks only about losses, which its guided runs find much sooner.
 const EXPLORATIONS_BESIDE_RACES: u64 = 3;
-/// With the faults of the tour, each release with KRaft loses a record by this bug.
-const BUG_OF_TOUR: &str = "forgotten-proposal";
 
 pub(super) fn is_tour(args: &Explore) -> bool {
     args.scenario.as_deref().is_none_or(|given| given == input::TOUR)
@@ -23,49 +21,49 @@ pub(super) fn is_tour(args: &Explore) -> bool {
 
 pub(super) fn question(call: &Call<'_>, args: &Explore, scenario: Scenario) -> Question {
     let settings = &call.settings;
-    let mut expected = expected::of_flags(&scenario, args.fail_on, args.expect);
-    expected.tolerated = (is_tour(args) && args.faults.is_empty() && args.expect.is_none()).then_some(BUG_OF_TOUR);
-    let mut question = Question::expecting(scenario, expected);
+    let expected = expected::of_flags(&scenario, args.fail_on, args.expect);
+    let mut question = subject::question(settings, scenario, expected, &args.property);
     question.first_seed = args.seed;
-    question.jobs = settings.jobs();
-    question.tries_max = settings.number("max-tries");
     question.has_deadline = args.budget.is_some();
     question.keeps_going = args.keep_going;
     question.exhaustive.bytes_max = settings.search_memory();
-    question.exhaustive.bounds.max_states = Some(settings.number("max-states"));
+
     let has_script = !question.scenario.script.is_empty();
     let sampling = &mut question.sampling;
     if !has_script {
-        sampling.strategy = strategy(settings, args);
-    }
-    if *settings.source("runs") != Source::Default || !has_script && sampling.strategy == Strategy::SingleRuns {
-        question.seeds = settings.number("runs");
-    } else if is_tour(args) {
-        let has_races = sampling.strategy == Strategy::Default
-            && args.property.is_empty()
-            && !question.expected.expects_violation();
-        question.seeds = if has_races {
-            EXPLORATIONS_BESIDE_RACES
-        } else {
-            EXPLORATIONS_OF_TOUR
-        };
+        sampling.strategy = strategy(settings);
     }
     sampling.sampler = sampler(call);
     sampling.shard = args.shard.unwrap_or((0, 1));
     sampling.shrinks = !args.no_shrink;
     // The small world of a bug has the faults of the catalogue.
     sampling.small_world = (args.shard.is_none() && args.faults.is_empty()).then(|| trials::limits(settings));
-    if args.property.is_empty() {
-        settings.overridden_keys().for_each(|key| question.ask_about(key));
+
+    let strategy = sampling.strategy;
+    if is_tour(args) {
+        let has_races =
+            strategy == Strategy::Default && args.property.is_empty() && !question.expected.expects_violation();
+        question.seeds = if has_races {
+            EXPLORATIONS_BESIDE_RACES
+        } else {
+            EXPLORATIONS_OF_TOUR
+        };
+    }
+    // Only single runs can be counted, shared out and saved.
+    let needs_single_runs = match strategy {
+        Strategy::Default => args.shard.is_some() || args.save.is_some(),
+        Strategy::SingleRuns => !has_script,
+        Strategy::Explorer => false,
+    };
+    if needs_single_runs || *settings.source("runs") != Source::Default {
+        question.add_single_runs(settings.number("runs"));
     }
     question
 }
 
-/// Calls that count runs or save them keep `swarm`, so that they repeat the runs of earlier releases.
-fn strategy(settings: &Settings, args: &Explore) -> Strategy {
-    let counts_runs = *settings.source("runs") != Source::Default || args.shard.is_some() || args.save.is_some();
+fn strategy(settings: &Settings) -> Strategy {
     match settings.sampler() {
-        "auto" if !counts_runs => Strategy::Default,
+        "auto" => Strategy::Default,
         sim_explorer::NAME => Strategy::Explorer,
         _ => Strategy::SingleRuns,
     }

@@ -4,22 +4,21 @@ mod classes;
 mod control_plane;
 mod control_plane_brokers;
 mod control_plane_report;
+mod demonstration;
 mod limits;
 mod parts;
 mod report;
 mod row;
 mod rules;
 mod session;
-mod tour;
 
 use std::time::{Duration, Instant};
 
 use models::config::TimeModel;
 use scenarios::ask;
-use scenarios::diagnosis::answer::{Answer, Exit};
+use scenarios::diagnosis::answer::{Answer, Exit, Expected};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::workload::KEYS;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
@@ -53,7 +52,11 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
     let is_quick = limits::is_tour(args) && args.budget.is_none();
     call.out.deferred = is_quick.then(Vec::new);
     apply_flags(call, args)?;
-    let sets = rule_sets(call, args)?;
+    let sets = if demonstration::is_asked_for(&call.settings, args) {
+        demonstration::rows(call, args)?
+    } else {
+        rules::of(call, args)?
+    };
     let exit = answer(call, args, sets)?;
     let warnings = call.out.deferred.take().unwrap_or_default();
     call.out.problems(&warnings);
@@ -64,22 +67,15 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
 pub fn merge(call: &mut Call<'_>, args: &Explore, parts: Parts) -> CommandResult {
     let mut saved = parts::SavedRuns::of(parts)?;
     apply_flags(call, args)?;
-    let mut sets = rule_sets(call, args)?;
+    let mut sets = rules::of(call, args)?;
+    // No file has the tour, so its parts say which clusters they have searched.
+    if limits::is_tour(args) {
+        sets = saved.rule_sets(call, args)?;
+    }
     for set in &mut sets {
         set.question.sampling.saved_runs = Some(saved.runs_of(set)?);
     }
     answer(call, args, sets)
-}
-
-fn rule_sets(call: &mut Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
-    let settings = &call.settings;
-    let has_release = settings.preset().is_some() || !settings.releases.is_empty();
-    // The tour compares releases for one producer and three replicas. With others, the question is about the newest release.
-    let has_other_cluster = !settings.racks.is_empty() || settings.overridden_keys().any(|key| KEYS.contains(&key));
-    if limits::is_tour(args) && !has_release && !has_other_cluster {
-        return tour::rows(call, args);
-    }
-    rules::of(call, args)
 }
 
 /// Explores all sets of rules, and prints the answer.
@@ -93,6 +89,10 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> CommandRes
         }
         rows.push(search(call, args, set, time)?);
     }
+    let is_demonstration = demonstration::is_asked_for(&call.settings, args);
+    if is_demonstration {
+        rows.iter_mut().for_each(|row| row.exit = Exit::Expected);
+    }
     let exit = Exit::worst(rows.iter().map(|row| row.exit)).unless_interrupted(interrupt::is_requested());
     if let Some(file) = &args.save {
         parts::save(call, file, args, &rows, exit == Exit::Interrupted);
@@ -101,6 +101,7 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> CommandRes
         args,
         settings: &call.settings,
         rows: &rows,
+        is_demonstration,
         elapsed: start.elapsed(),
     };
     crate::report::print(call.out, &report, Some(exit));
@@ -129,7 +130,8 @@ pub fn search_side(call: &mut Call<'_>, args: &Explore, name: &str, scenario: Sc
     if let Some((key, _)) = name.split_once('=') {
         set.question.ask_about(key);
     }
-    Ok(search(call, args, set, None)?.answer)
+    // A comparison only reports, so a side without the expected damage has its plain verdict.
+    Ok(search(call, args, set, None)?.answer.expecting(&Expected::default()))
 }
 
 /// Places a problem in the scenario. If a script cannot have the random faults of `--faults`, it is an error of the call.

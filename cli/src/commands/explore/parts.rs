@@ -1,23 +1,32 @@
 //! The runs of a part of the seeds, as lines of a file.
 
-use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use checker::explore::Run;
 use checker::witness::Reached;
+use scenarios::diagnosis::case::first_error;
+use sim_formats::scenario::schema::Scenario;
 
 use super::RuleSet;
+use super::limits::question;
 use super::row::Row;
 use crate::args::Explore;
 use crate::call::Call;
 use crate::exit::CallError;
 use crate::parts::{Parts, damaged, save_part};
 
-/// The runs of several files. By label: the scenario as JSON, and its runs.
-pub struct SavedRuns(BTreeMap<String, (String, Vec<Run>)>);
+/// The runs of several files, for each set of rules.
+pub struct SavedRuns(Vec<SavedSet>);
 
-fn scenario(set: &RuleSet) -> String {
-    serde_json::to_string(&set.question.scenario).expect("a scenario can be written as JSON")
+struct SavedSet {
+    label: String,
+    /// As JSON.
+    scenario: String,
+    runs: Vec<Run>,
+}
+
+fn json(scenario: &Scenario) -> String {
+    serde_json::to_string(scenario).expect("a scenario can be written as JSON")
 }
 
 /// Writes the runs of a part.
@@ -48,7 +57,7 @@ pub fn save(call: &mut Call<'_>, file: &str, args: &Explore, rows: &[Row], inter
     // The label of each set of rules, with its scenario.
     let rules: Vec<(&str, String)> = rows
         .iter()
-        .map(|row| (row.set.label.as_str(), scenario(&row.set)))
+        .map(|row| (row.set.label.as_str(), json(&row.set.question.scenario)))
         .collect();
     let common = serde_json::to_value(rules).expect("texts are always JSON");
     save_part(call, file, args.shard, interrupted, common, &lines);
@@ -97,15 +106,29 @@ impl SavedRuns {
             }
         }
         let runs = rules.into_iter().zip(runs);
-        Ok(SavedRuns(
-            runs.map(|((label, text), runs)| (label, (text, runs))).collect(),
-        ))
+        let sets = runs.map(|((label, scenario), runs)| SavedSet { label, scenario, runs });
+        Ok(SavedRuns(sets.collect()))
+    }
+
+    /// Returns the sets of rules with the scenarios that the parts have saved.
+    pub fn rule_sets(&self, call: &Call<'_>, args: &Explore) -> Result<Vec<RuleSet>, CallError> {
+        let rule_set = |saved: &SavedSet| {
+            let scenario = serde_json::from_str(&saved.scenario)
+                .ok()
+                .filter(|it| first_error(it).is_none());
+            let scenario = scenario
+                .ok_or_else(|| CallError::io(format!("the scenario of {} in the parts is damaged", saved.label)))?;
+            Ok(RuleSet::new(&saved.label, question(call, args, scenario)))
+        };
+        self.0.iter().map(rule_set).collect()
     }
 
     /// Returns the runs of a set of rules.
     pub fn runs_of(&mut self, set: &RuleSet) -> Result<Vec<Run>, CallError> {
-        match self.0.get_mut(&set.label) {
-            Some((known, runs)) if *known == scenario(set) => Ok(std::mem::take(runs)),
+        let is_same =
+            |saved: &str| serde_json::from_str(saved).is_ok_and(|saved| json(&saved) == json(&set.question.scenario));
+        match self.0.iter_mut().find(|saved| saved.label == set.label) {
+            Some(saved) if is_same(&saved.scenario) => Ok(std::mem::take(&mut saved.runs)),
             _ => {
                 let refusal = CallError::usage(format!(
                     "the parts have another scenario {}",

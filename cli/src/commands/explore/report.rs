@@ -8,11 +8,10 @@ use models::terms::faults::Fault;
 use scenarios::ask::{Coverage, FirstViolation, SmallWorldSearch, Strategy, ViolatingRun};
 use scenarios::bugs::embedded_bug;
 use scenarios::diagnosis::answer::text::{Comparison, Line};
-use scenarios::diagnosis::answer::{Exit, Outcome, Verdict};
+use scenarios::diagnosis::answer::{Exit, Extent, Outcome, Verdict};
 use serde_json::{Value, json};
 use sim_cluster::losses::Loss;
 use sim_core::words::{counted, grouped};
-use sim_formats::build::uncounted_losses;
 use sim_text::input::quote::quoted;
 
 use super::row::{Row, SavedPlay};
@@ -31,6 +30,7 @@ pub struct ExploreReport<'r> {
     pub args: &'r Explore,
     pub settings: &'r Settings,
     pub rows: &'r [Row],
+    pub is_demonstration: bool,
     pub elapsed: Duration,
 }
 
@@ -66,23 +66,19 @@ impl ExploreReport<'_> {
         let table = Comparison {
             heading: "release",
             rows: rows.iter().map(|row| (row.set.title.as_str(), &row.answer)).collect(),
-            has_story: self.settings.releases.is_empty(),
+            has_story: self.is_demonstration,
         };
         let mut lines = table.lines();
         let stand_ins = rows.iter().filter_map(|row| row.set.later_rules.as_ref());
         lines.splice(1..1, stand_ins.map(|rules| Line::Prose("", rules.to_string())));
-        for row in rows {
-            let threshold = row.set.question.expected.threshold.as_ref();
-            let unmet = threshold.and_then(|threshold| Some(outcomes::label_and_text(threshold.line(&row.answer)?).1));
-            let unmet = unmet.or_else(|| unmet_claim(row));
-            lines.extend(unmet.map(|text| Line::Prose("expected", format!("in {}: {text}", row.set.title))));
-        }
-        if rows.iter().all(|row| row.exit == Exit::Expected) {
-            lines.extend(
-                rows.iter()
-                    .rev()
-                    .find_map(|row| row.set.question.expected.exit_line(&row.answer)),
-            );
+        if self.is_demonstration {
+            let text = "0, because this is a demonstration. With a question, such as --faults, a loss gives 1";
+            lines.push(Line::Prose("exit code", text.to_owned()));
+        } else {
+            let exit = Exit::worst(rows.iter().map(|row| row.exit));
+            let mut deciding = rows.iter().filter(|row| row.exit == exit);
+            let reason = |row: &Row| Some(format!("{}, in {}", row.answer.exit_reason()?, row.set.title));
+            lines.extend(deciding.find_map(reason).map(|text| Line::Prose("exit code", text)));
         }
         lines.extend(
             rows.iter()
@@ -98,7 +94,7 @@ impl ExploreReport<'_> {
 }
 
 impl Report for ExploreReport<'_> {
-    const SCHEMA: &'static str = "sim.explore/1";
+    const SCHEMA: &'static str = "sim.explore/2";
 
     fn verdict(&self) -> Option<Verdict> {
         match self.answer_lines(false).first()? {
@@ -124,7 +120,7 @@ impl Report for ExploreReport<'_> {
         }
     }
 
-    /// # JSON: sim.explore/1
+    /// # JSON: sim.explore/2
     ///
     /// The answer of `sim explore`.
     ///
@@ -142,22 +138,6 @@ impl Report for ExploreReport<'_> {
             "stopped": self.rows.iter().any(|row| row.answer.is_interrupted).then_some("interrupted"),
         });
         sparse(&["timing", "stopped"], json)
-    }
-}
-
-/// Says how the result differs from the violation that was expected, or from `--expect holds`.
-fn unmet_claim(row: &Row) -> Option<String> {
-    let claim = &row.set.question.expected.claim;
-    match (&row.explored.first, row.exit) {
-        _ if row.set.question.expected.threshold.is_some() => None,
-        // That no violation was expected goes without saying.
-        (Some(lost), Exit::Unexpected) if row.set.question.expected.expects_violation() => {
-            Some(format!("{claim}, but {} is violated", lost.property))
-        }
-        (None, Exit::Inconclusive) if !checks_nothing(row) && row.explored.vacuous.is_none() => {
-            Some(format!("{claim}, but no run has one. That is INCONCLUSIVE"))
-        }
-        _ => None,
     }
 }
 
@@ -202,34 +182,25 @@ fn remarks(report: &ExploreReport<'_>, row: &Row) -> Vec<Line> {
     if !question.scenario.properties.is_empty() && !row.explored.not_applicable.is_empty() && !checks_nothing(row) {
         lines.push(Line::Prose("unchecked", summary(&row.explored.not_applicable)));
     }
-    if question.expected.expects_violation() {
-        lines.extend(unmet_claim(row).map(|text| Line::Prose("expected", text)));
-    }
     if asks_for_new_bugs(args, row) {
         lines.extend(row.answer.new_bugs_line());
     }
-    if let Some(threshold) = &question.expected.threshold {
-        lines.extend(threshold.line(&row.answer));
-    }
-    lines.extend(question.expected.exit_line(&row.answer));
     lines.extend(suggest_exhaustive_search(args, row));
     lines
 }
 
-/// Whoever chooses a sampler or a threshold also wants to know what the search has found beside the known losses.
+/// Whoever chooses a sampler or accepts some causes also wants to know what the search has found beside the known losses.
 fn asks_for_new_bugs(args: &Explore, row: &Row) -> bool {
-    args.sampler.is_some() || row.set.question.expected.threshold.is_some()
+    args.sampler.is_some() || row.set.question.expected.depends_on_cause()
 }
 
-/// Warns that flags have turned off a part of the default search.
+/// Says that the default stages have not run: the user has chosen a sampler, or another part runs them.
 fn strategy_note(report: &ExploreReport<'_>, row: &Row) -> Option<Line> {
-    let text = match (row.set.question.sampling.strategy, report.settings.sampler()) {
+    let text = match report.args.shard {
         _ if row.set.has_script() => return None,
-        (Strategy::Default, _) => return None,
-        (Strategy::SingleRuns, "auto") => {
-            "with --runs, each seed is a single run, and the search for narrow races is left out"
-        }
-        _ => "with --sampler, the search for narrow races is left out",
+        _ if !row.set.question.has_stages() => "with --sampler, the search for narrow races is left out",
+        Some((1.., _)) => "this part has only single runs, and part 0 also has the default stages",
+        Some(_) | None => return None,
     };
     Some(Line::Prose("note", text.to_owned()))
 }
@@ -385,37 +356,34 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
     is_open.then(|| Line::Whole("try", format!("sim check {} --small", quoted(name))))
 }
 
-/// # JSON: sim.explore/1
+/// # JSON: sim.explore/2
 ///
 /// Each of `results` has these keys.
 ///
 /// - `rule_set`, `answer`: The release, and the word of its verdict.
-/// - `verdict`: `violated`, `none-found`, `inconclusive` or `not-applicable`. The last has exit code 3, and means that no property
-///   applies. A loss that the settings allow violates no property, so read `answer` to see whether a record is lost.
 /// - `outcomes`, `helps`: See `docs/json.md#outcomes`.
 /// - `all_states`: Their number, if a search of all states has replaced the runs.
 /// - `bounded`: No run with one record loses it with up to `faults_without_delay` faults, or with up to `faults_with_one_delay` and a
 ///   delay (see `docs/search.md#stages`).
 /// - `later_rules`: With a list of releases, see `docs/json.md#limits-of-a-result`.
-/// - `hollow`: The reason for `inconclusive`.
+/// - `hollow`: The reason for `INCONCLUSIVE`.
 /// - `gaps`: See `docs/json.md#gaps`.
 /// - `assumes`: What an answer without a loss takes for granted, each with its `text` and its `name`: `no-lag`, `no-controller-failure`
 ///   or `no-zookeeper-loss`.
 /// - `stages`: The stages of the search, each with its `name` and its `events`. For `proof`, that is the work of the symbolic search.
-/// - `expected`: Whether the scenario expects this verdict.
+/// - `expected`: Whether this result alone would give exit code 0.
 /// - `property`, `seed`, `trace`: The violated property, the seed of its run, and the path of its trace.
 /// - `steps`, `steps_before`: The length of the trace after and before shrinking.
 /// - `file`, `play_seed`: The saved script, and the seed with which `sim run` repeats its violation.
 /// - `known`, `violations`: The known bug that explains the violation, and all `docs/json.md#violations`.
 /// - `not_applicable`: The properties that do not apply to the scenario.
-/// - `not_counted`, `losing_runs`, `losing_seed`: Records can be or were lost without violating a checked property.
+/// - `losing_runs`, `losing_seed`: Records were lost without violating a checked property.
 /// - `losses`: The lost records of the run that has lost the most, as in `sim.run/1`.
 /// - `harmed`: In the same form, those that silent damage or a bug of the disks has cost in the trace of the violation.
 /// - `unclean_elections`: The partitions of a script whose losses Kafka allows.
 /// - `search`: The exhaustive check that follows if the runs miss a catalogued bug, with `distinct_states` and `complete`. Its
 ///   violation has no `seed`.
 /// - `explorations`: The number of runs, if the strategy is the explorer.
-/// - `token`: Always null. It remains for scripts of the first release.
 fn row_json(row: &Row) -> Value {
     let bound = row.answer.bound;
     let lost = row.explored.first.as_ref();
@@ -433,19 +401,12 @@ fn row_json(row: &Row) -> Value {
     let json = json!({
         "rule_set": row.set.label,
         "answer": row.answer.verdict().word(),
-        "verdict": match lost {
-            Some(_) => "violated",
-            None if checks_nothing(row) => "not-applicable",
-            None if row.explored.vacuous.is_some() => "inconclusive",
-            None => "none-found",
-        },
         "expected": row.exit == Exit::Expected,
         "seed": lost.and_then(|lost| lost.seed),
         "property": lost.map(|lost| lost.property),
         "steps": lost.map(|lost| lost.steps),
         "steps_before": lost.map(|lost| lost.steps_before),
         "trace": row.files.first,
-        "token": null,
         "file": play.and_then(|play| play.file.as_deref()),
         "play_seed": play.map(|play| play.seed),
         "losing_runs": row.explored.tried.losing.map(|(runs, _)| runs),
@@ -457,12 +418,14 @@ fn row_json(row: &Row) -> Value {
             ViolatingRun::WithoutClock(_) => None,
         }),
         "not_applicable": row.explored.not_applicable,
-        "not_counted": if lost.is_none() && !checks_nothing(row) { uncounted_losses(&row.set.question.scenario) } else { None },
         "search": row.explored.small_world.as_ref().map(search),
         "known": lost.and_then(|lost| lost.known),
         "violations": each(row.files.groups.iter().enumerate(), group),
         "later_rules": row.set.later_rules,
-        "hollow": row.explored.vacuous,
+        "hollow": match &row.answer.extent {
+            Extent::Inconclusive(_, why) => Some(why),
+            Extent::AllStates(_) | Extent::Sample(_) | Extent::FirstViolation => None,
+        },
         "bounded": (bound.faults_without_delay > 0).then(|| {
             json!({ "faults_without_delay": bound.faults_without_delay, "faults_with_one_delay": bound.faults_with_delay })
         }),
@@ -481,7 +444,7 @@ fn row_json(row: &Row) -> Value {
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 21] = [
+const OPTIONAL: [&str; 20] = [
     "later_rules",
     "assumes",
     "stages",
@@ -501,6 +464,5 @@ const OPTIONAL: [&str; 21] = [
     "losses",
     "unclean_elections",
     "not_applicable",
-    "not_counted",
     "search",
 ];

@@ -4,7 +4,7 @@ use models::config::TimeModel;
 use scenarios::ask::Question;
 use scenarios::diagnosis::answer::text::release_title;
 use sim_formats::fixes::LaterRules;
-use sim_formats::scenario::schema::{Client, Faults, Scenario};
+use sim_formats::scenario::schema::{Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::quote::quoted;
 
@@ -14,7 +14,7 @@ use crate::args::Explore;
 use crate::exit::CallError;
 use crate::idle_settings::warn_in_search;
 use crate::input::TOUR;
-use crate::subject::{expect_on_tour, refuse_ignored_fields};
+use crate::subject::{apply_question, refuse_ignored_fields};
 use crate::{input, overrides, steps};
 
 /// One scenario under one set of rules.
@@ -107,9 +107,8 @@ fn allows_faults(scenario: &Scenario, given: &str) -> Result<(), CallError> {
     Ok(())
 }
 
-pub fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSet {
+pub fn set_of(call: &Call<'_>, args: &Explore, scenario: Scenario) -> RuleSet {
     let file = if is_tour(args) {
-        expect_on_tour(&mut scenario, &args.faults);
         scenario.preset.clone()
     } else if call.settings.preset().is_none() {
         scenario.name.clone()
@@ -123,13 +122,14 @@ pub fn set_of(call: &Call<'_>, args: &Explore, mut scenario: Scenario) -> RuleSe
     }
 }
 
-/// Applies the flags of this command to a scenario. The tour gets a consumer if the question is about reads.
+/// Applies the flags of this command to a scenario.
 pub fn changes(args: &Explore) -> impl FnOnce(&mut Scenario) -> Result<(), CallError> + '_ {
     |scenario| {
-        overrides::faults(scenario, &args.faults)?;
-        if is_tour(args) && args.property.iter().any(|name| name == "no-read-loss") {
-            scenario.clients.push(Client::consumer("c2", &scenario.topics[0].name));
-        }
-        overrides::properties(scenario, &args.property)
+        apply_question(
+            scenario,
+            args.scenario.as_deref().unwrap_or(TOUR),
+            &args.faults,
+            &args.property,
+        )
     }
 }

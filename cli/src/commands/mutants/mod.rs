@@ -12,12 +12,12 @@ use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
 use scenarios::bugs::trial::{Reduction, TrialError, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue};
-use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::Exit;
 use sim_core::words::grouped;
 
 use super::Call;
 use crate::args::{Mutants, Reduce};
-use crate::exit::{CallError, CommandResult, known};
+use crate::exit::{CallError, CommandResult, expected_if, known};
 use crate::parts::{Parts, save_part, share};
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
@@ -125,7 +125,7 @@ fn answer(
     let surprise = surprise || rows.iter().any(|row| row.tried.is_missed_by_first());
     let surprise = surprise || quorum.iter().any(|trial| !trial.is_as_expected());
     let surprise = surprise || guards.iter().any(|trial| !trial.is_as_expected());
-    let exit = SearchGoal::NoFinding.exit(SearchEnd::Complete.unless_found(surprise), !is_whole);
+    let exit = expected_if(!surprise).unless_interrupted(!is_whole);
     call.answer(
         &Trials {
             quorum,

@@ -6,7 +6,7 @@ use models::Kafka;
 use models::config::TimeModel;
 use models::state::slots::Value;
 use scenarios::builtin;
-use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::Verdict;
 use sim_core::Scratch;
 use sim_core::trace::Decision;
 use sim_core::words::counted;
@@ -51,11 +51,16 @@ pub fn until_quiescent(
         all.len() - added
     );
     writeln!(call.out, "      {sentence}");
-    if let Some(violation) = broken {
+    if let Some(violation) = &broken {
         report::violation(call.out, &violation.failure.reason, violation.property);
     }
     shown.history(&longer).iter().for_each(|history| history.text(call.out));
-    Ok(Exit::Expected)
+    let verdict = match broken {
+        Some(_) => Verdict::Violated,
+        None if added < QUIET_STEPS_MAX => Verdict::NoneFound,
+        None => Verdict::Inconclusive,
+    };
+    Ok(verdict.exit())
 }
 
 fn settle(
@@ -95,8 +100,6 @@ pub fn explore(
     let tried = explore_from(&plan, &initial, &mut |_, _| interrupt::flow());
     report::head(call.out, opened);
     report::steps(call.out, opened, replayed_trace, shown, shown.from..=shown.to);
-    let ending = SearchEnd::Complete.unless_found(tried.first.is_some());
-    let exit = SearchGoal::Counterexample.exit(ending, interrupt::is_requested());
     let runs = counted(tried.runs, "run");
     let Some((seed, found)) = tried.first else {
         writeln!(
@@ -104,7 +107,7 @@ pub fn explore(
             "      searched onward from step {}: none found in {runs}",
             shown.to
         );
-        return Ok(exit);
+        return Ok(Verdict::NoneFound.exit().unless_interrupted(interrupt::is_requested()));
     };
     let mut decisions = replayed_trace.decisions()[..shown.to].to_vec();
     decisions.extend(found.decisions);
@@ -122,7 +125,7 @@ pub fn explore(
         writeln!(call.out, "\n  replay      sim replay {path} --diff");
         writeln!(call.out, "  smaller     sim shrink {path}");
     }
-    Ok(exit)
+    Ok(Verdict::Violated.exit())
 }
 
 /// Refuses a trace with a clock, because `--continue` picks every event without one.

@@ -4,7 +4,7 @@ use checker::explore::{Found, Plan, SamplerKind, explore_from};
 use checker::shrink::Shrinker;
 use models::config::TimeModel;
 use models::state::slots::Value;
-use scenarios::diagnosis::answer::{Exit, SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::{Exit, Verdict};
 use sim_cluster::play::{Options, Until, play};
 use sim_core::words::counted;
 use sim_formats::build::{ClusterSetup, build, names};
@@ -79,7 +79,7 @@ fn run_script(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
     let mut renewed = play(&stored.scenario, &options, None)?.trace()?;
     if violated_property(&renewed) != violated_property(stored) {
         writeln!(call.out, "Not found: when the script runs again, {}.", claim(&renewed));
-        return Ok(SearchGoal::Counterexample.exit(SearchEnd::Complete, false));
+        return Ok(Verdict::Inconclusive.exit());
     }
 
     renewed.header.why.clone_from(&stored.header.why);
@@ -120,7 +120,9 @@ fn search(call: &mut Call<'_>, opened: &LoadedTrace) -> CommandResult {
         places(repeated).count(),
         opened.trace.header.preset
     );
-    Ok(SearchGoal::Counterexample.exit(SearchEnd::Complete, interrupt::is_requested()))
+    Ok(Verdict::Inconclusive
+        .exit()
+        .unless_interrupted(interrupt::is_requested()))
 }
 
 /// Returns the places at which a search starts: the last repeated step, then half as many steps each time, and the start.

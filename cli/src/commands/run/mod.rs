@@ -8,15 +8,14 @@ mod verify;
 use std::path::Path;
 
 use models::config::TimeModel;
-use scenarios::diagnosis::answer::text::Line;
 use scenarios::diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use scenarios::diagnosis::answer::timed::text::cut_short;
-use scenarios::diagnosis::answer::{Answer, Exit, Expected, Threshold, Verdict, timed};
+use scenarios::diagnosis::answer::{Answer, Verdict, timed};
 use serde_json::{Value, json};
 use sim_cluster::play::{Options, Played, Show, Table as ShellOutput, Until, play_and};
 use sim_cluster::{AfterViolation, Entry};
 use sim_explain::narrate::ReplayedTrace;
-use sim_formats::scenario::schema::{Expectation, Scenario};
+use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 use sim_text::input::numbers::seconds;
 use sim_text::input::quote::quoted;
@@ -33,7 +32,7 @@ use crate::file_kind::{self, File};
 use crate::process::crash;
 use crate::process::output::{Format, Output};
 use crate::report::{Report, each, sparse};
-use crate::{input, on_kafka, overrides, pasted, shell, trace_position, traces};
+use crate::{expected, input, on_kafka, overrides, pasted, shell, trace_position, traces};
 
 /// Plays a scenario.
 pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
@@ -48,6 +47,12 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         return notes::play(call, args);
     }
     if let Some(steps) = crate::steps::read(&args.scenario)? {
+        if args.fail_on.is_some() || args.expect.is_some() {
+            let refusal = CallError::usage(
+                "a steps file states its own expectations, so it takes neither --fail-on nor --expect",
+            );
+            return Err(refusal.help("add a line such as `expect: m1 is lost`"));
+        }
         return match &steps.classes {
             Some(_) => on_kafka::run_steps(call, args, &steps),
             None => steps::run(call, args, &steps),
@@ -79,20 +84,21 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
     call.out.gaps.extend(played.gaps.iter().cloned());
     let show = Show(args.show.iter().map(|table| shown(*table)).collect());
     let differences = stored.map(|stored| differences(&stored, &played.tables(&show), &Stored::ALL));
+    let expected = expected::of_flags(&played.scenario, args.fail_on, args.expect);
     let ran = PlayReport {
         args,
         settings: overrides::in_heading(&call.settings, |_| false),
         history: args.history.then(|| history(&played)).transpose()?,
         differences: differences.unwrap_or_default(),
         played: &played,
-        answer: timed::answer(&played, until, timed::outcomes(&played)),
+        answer: timed::answer(&played, until, timed::outcomes(&played)).expecting(&expected),
         show: &show,
         prolonged: prolonged_outage(args, &scenario, &played, until),
     };
     let exit = if ran.differences.is_empty() {
-        Expected::of(&played.scenario, None, None).exit(&ran.answer)
+        ran.answer.exit()
     } else {
-        Exit::Unexpected
+        Verdict::NotAsExpected.exit()
     };
     if let Some(file) = &args.write_expected {
         let written = whole_file::write(Path::new(file), played.tables(&show), file_kind::has_only_tables);
@@ -219,7 +225,12 @@ impl Report for PlayReport<'_> {
     const SCHEMA: &'static str = "sim.run/1";
 
     fn verdict(&self) -> Option<Verdict> {
-        Some(self.answer.verdict())
+        let has_other_tables = !self.differences.is_empty() && self.answer.head().is_none();
+        Some(if has_other_tables {
+            Verdict::NotAsExpected
+        } else {
+            self.answer.verdict()
+        })
     }
 
     fn text(&self, out: &mut Output) {
@@ -234,7 +245,7 @@ impl Report for PlayReport<'_> {
             }
             out.text(played.body(self.show));
         }
-        outcomes::print_in_summary(out, timed::text::events(&self.answer.outcomes));
+        outcomes::print_in_summary(out, timed::text::summary(&self.answer));
         out.text(played.outages());
         for (at, line) in self.prolonged.iter().flat_map(ProlongedOutage::lines).enumerate() {
             writeln!(out, "{:<12}{line}", if at == 0 { "known" } else { "" });
@@ -244,22 +255,13 @@ impl Report for PlayReport<'_> {
             let [what, why] = irregularity.sentences();
             writeln!(out, "records     {what}\n            {why}");
         }
-        match (cut_short(played), self.answer.verdict()) {
-            (Some(why), Verdict::Inconclusive) => {
-                outcomes::print_in_summary(out, [Line::Verdict(Verdict::Inconclusive, why)]);
-            }
-            (Some(why), _) => out.line(why),
-            (None, _) => {}
-        }
-        if let Some(threshold) = Threshold::of(&played.scenario, None) {
-            outcomes::print_in_summary(out, threshold.line(&self.answer));
-        } else if let (Expectation::Violates(property), true) = (&played.scenario.expect, played.violations.is_empty())
-        {
-            writeln!(out, "expected    a violation of {property}, but this seed shows none");
+        // Without damage, the verdict has said why the run has stopped.
+        if let Some(why) = self.answer.head().and(cut_short(played)) {
+            out.line(why);
         }
         self.history.iter().for_each(|history| history.text(out));
         if let (Some(file), false) = (&self.args.expect_file, self.differences.is_empty()) {
-            writeln!(out, "{file} differs (stored -> now)");
+            writeln!(out, "{}: {file} differs (stored -> now)", Verdict::NotAsExpected);
             self.differences.iter().for_each(|cell| writeln!(out, "  {cell}"));
         }
     }
@@ -275,7 +277,6 @@ impl Report for PlayReport<'_> {
     /// - `property`, `reason`: The first violation, or null.
     /// - `violations`: The first violation of each `property`, with `about`, `reason` and `step`.
     /// - `not_applicable`: The properties that do not apply to the scenario.
-    /// - `not_counted`: Records were lost without violating a checked property.
     /// - `losses`: Acknowledged records are `gone`, or `unreadable` for lack of a leader with an intact copy. `promised` says whether
     ///   Kafka should have kept them. `harms` lists faults of files, each with `brokers`, `event`, `kind` (`limit` or `defect`) and `rule`.
     /// - `irregularities`: The `records` in the log of a `broker` for a `partition`, each with its `value` and `offsets`. Their `kind` is
@@ -305,7 +306,6 @@ impl Report for PlayReport<'_> {
             "property": played.violation.as_ref().map(|violation| violation.property),
             "reason": played.reasons.first(),
             "not_applicable": played.built.not_applicable,
-            "not_counted": played.uncounted_loss(),
             "faults": played.faults,
             "losses": played.losses,
             "irregularities": played.irregularities,
@@ -333,10 +333,9 @@ impl Report for PlayReport<'_> {
 }
 
 /// The keys that the JSON has only with a value.
-const OPTIONAL: [&str; 11] = [
+const OPTIONAL: [&str; 10] = [
     "not_evaluated",
     "not_applicable",
-    "not_counted",
     "faults",
     "losses",
     "irregularities",

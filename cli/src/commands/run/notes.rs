@@ -8,6 +8,7 @@ use super::verify;
 use crate::args::Run;
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult};
+use crate::expected::of_flags;
 use crate::shell::{Session, Source, folder_of, hint_skipped, is_notes, of_notes, of_scenario, pause, read};
 use crate::{confinement, settings};
 
@@ -36,7 +37,10 @@ pub fn play(call: &mut Call<'_>, args: &Run) -> CommandResult {
     if args.verify {
         return verify::run(call, args, &notes, &scenario, folder, pause);
     }
-    let session = Session::new(scenario, args.seed, pause)?.look_in(folder);
+    let expected = of_flags(&scenario, args.fail_on, args.expect);
+    let session = Session::new(scenario, args.seed, pause)?
+        .look_in(folder)
+        .expecting(expected);
     // Notes choose the name and the text of `.save`. With their own sim.ron or a link, they could add a start-up script.
     let is_users_choice = matches!(
         call.settings.source("out"),
@@ -55,7 +59,8 @@ pub fn run_after_script(call: &mut Call<'_>, args: &Run) -> CommandResult {
     }
     let notes = Notes::read(&args.then.join("\n"), NotesFormat::Script);
     let scenario = of_scenario(call, &args.scenario)?;
-    let session = Session::new(scenario, args.seed, pause(args.no_wait))?;
+    let expected = of_flags(&scenario, args.fail_on, args.expect);
+    let session = Session::new(scenario, args.seed, pause(args.no_wait))?.expecting(expected);
     hint_skipped(call.out, &notes);
     session.run(call.out, Source::Notes(notes.commands.into()), call.settings.out())
 }
@@ -65,6 +70,8 @@ pub fn refuse_for_session(call: &Call<'_>, args: &Run) -> Result<(), CallError> 
     let further = [
         ("--then", !args.then.is_empty()),
         ("--verify", args.verify),
+        ("--fail-on", args.fail_on.is_some()),
+        ("--expect", args.expect.is_some()),
         ("--seed", args.seed != 0),
         ("--brokers", args.brokers.is_some()),
         ("--from", !args.from.is_empty()),

@@ -1,6 +1,6 @@
 //! `sim run NOTES --verify`: compares the output of the commands with the notes, on request also under other releases.
 
-use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::answer::{self, Exit};
 use serde_json::Value;
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::Notes;
@@ -51,12 +51,12 @@ pub fn run(
     }
     call.out.gaps.extend(sim_cluster::switch_gaps(scenario));
     call.out.gaps.extend(verification.gaps.iter().cloned());
-    let exit = match verification.counts().verdict() {
-        Verdict::Agrees => Exit::Expected,
-        Verdict::Fails => Exit::Unexpected,
-        Verdict::Inconclusive => Exit::Inconclusive,
+    let verdict = match verification.counts().verdict() {
+        Verdict::Agrees => answer::Verdict::AsExpected,
+        Verdict::Fails => answer::Verdict::NotAsExpected,
+        Verdict::Inconclusive => answer::Verdict::Inconclusive,
     };
-    call.answer(&verification, exit)
+    call.answer(&verification, verdict.exit())
 }
 
 impl Report for Verification {

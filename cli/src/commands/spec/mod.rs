@@ -5,7 +5,7 @@ mod quorum;
 mod quorum_report;
 mod small_model;
 
-use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::answer::{SearchEnd, Verdict};
 use scenarios::small_models;
 use serde_json::{Value, json};
 use sim_specs::replication::Variant;
@@ -42,14 +42,27 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
         interrupt::flow()
     });
     drop(progress);
-    call.answer(&report, Exit::Expected.unless_interrupted(interrupt::is_requested()))
+    call.answer(&report, ending(&report).exit(interrupt::is_requested()))
+}
+
+fn ending(report: &SpecReport) -> SearchEnd {
+    let is_violated = report
+        .invariants
+        .values()
+        .any(|invariant| invariant.violating_states > 0);
+    SearchEnd::complete_if(report.stopped.is_none()).unless_found(is_violated)
 }
 
 impl Report for SpecReport {
     const SCHEMA: &'static str = "sim.spec/1";
 
+    fn verdict(&self) -> Option<Verdict> {
+        Some(Verdict::of_proof(ending(self)))
+    }
+
     fn text(&self, out: &mut Output) {
         out.text(self);
+        writeln!(out, "\nverdict    {}", Verdict::of_proof(ending(self)));
     }
 
     /// # JSON: sim.spec/1

@@ -5,7 +5,7 @@ use models::consensus::raft::Flushing;
 use models::consensus::raft::rules::Rules;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::SearchEnd;
 use sim_search::engine::BfsOptions;
 use sim_specs::quorum::{Granularity, QuorumModel, Reduced, Voters};
 use sim_text::input::spelling::did_you_mean;
@@ -76,7 +76,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     });
     drop(progress);
     let searched = searched.map_err(|trouble| CallError::io(trouble.to_string()))?;
-    let exit = SearchGoal::Proof.exit(SearchEnd::from(&searched.report.verdict), interrupt::is_requested());
+    let exit = SearchEnd::from(&searched.report.verdict).exit(interrupt::is_requested());
     let report = QuorumReport {
         variant: &args.variant,
         bounds,

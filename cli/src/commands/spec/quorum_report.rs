@@ -144,7 +144,7 @@ impl Report for QuorumReport<'_> {
     /// - `levels`: The number of states at each depth.
     /// - `bounds`: The `voters`, `observers`, `client`, `entries`, `faults`, `reductions` and `max_states` of the search. `off` has
     ///   the switches that differ from the newest behaviour.
-    /// - `properties`, `witnesses`: As in `sim.check/1`.
+    /// - `properties`, `witnesses`: As in `sim.check/2`.
     /// - `property`, `reason`, `steps`, `trace`: The violation. Each step of the trace has its `action` and its `facts`.
     fn json(&self) -> Value {
         let (bounds, report) = (&self.bounds, &self.searched.report);

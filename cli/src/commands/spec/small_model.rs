@@ -1,6 +1,6 @@
 //! `sim spec` for a small model: reads its bounds and guards from the flags, searches it, and prints the report.
 
-use scenarios::diagnosis::answer::{SearchEnd, SearchGoal};
+use scenarios::diagnosis::answer::SearchEnd;
 use scenarios::small_models::{BoundKind, Parameters, SmallModel};
 use sim_core::words::grouped;
 use sim_specs::Guard;
@@ -25,7 +25,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec, model: &SmallModel) -> CommandResul
         interrupt::flow()
     });
     drop(progress);
-    let exit = SearchGoal::Proof.exit(SearchEnd::from(&report.verdict), interrupt::is_requested());
+    let exit = SearchEnd::from(&report.verdict).exit(interrupt::is_requested());
     writeln!(call.out, "bounds     {}", model.bounds_text(&parameters));
     if !args.off.is_empty() {
         writeln!(call.out, "off        {}", args.off.join(", "));

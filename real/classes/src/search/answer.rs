@@ -1,7 +1,7 @@
 //! Makes an answer of the findings of a search.
 
 use checker::properties::Harm;
-use scenarios::diagnosis::answer::{self, Answer, Doubt, Expected, Extent, Origin, Violation};
+use scenarios::diagnosis::answer::{self, Answer, Doubt, Expected, Extent, Origin};
 use scenarios::diagnosis::case::property_names;
 use scenarios::diagnosis::witnesses::required_witnesses;
 use sim_core::words::counted;
@@ -14,7 +14,7 @@ use crate::setup::Setup;
 
 /// A search that has ended.
 pub struct Searched<'s> {
-    /// The scenario without the properties that a threshold has added to the setup.
+    /// The scenario without the properties that the search has added to the setup.
     pub scenario: &'s Scenario,
     pub setup: &'s Setup,
     pub outcome: &'s Outcome,
@@ -29,11 +29,8 @@ impl Searched<'_> {
             .findings
             .iter()
             .filter(|(finding, _)| finding.exception().is_none());
-        let violations = Vec::from_iter(without_exceptions.map(|(finding, _)| Violation {
-            property: finding.violation.property.to_owned(),
-            bug: finding.known.map(|known| known.name.as_str()),
-        }));
-        let is_decided = !violations.is_empty() || expected.threshold.is_some() && outcome.has_ended_early;
+        let violations = Vec::from_iter(without_exceptions.map(|(finding, _)| finding.violation.property.to_owned()));
+        let is_decided = !violations.is_empty() || expected.depends_on_cause() && outcome.has_ended_early;
         let runs = counted(outcome.runs, "run");
         let extent = match (self.doubt(expected), outcome.drawn_clusters) {
             (Some(why), _) if !is_decided => Extent::Inconclusive(Doubt::Incomplete, why),
@@ -62,7 +59,8 @@ impl Searched<'_> {
             },
             outcomes: [ranked(true), ranked(false)].concat(),
             watched: Vec::from_iter(watches_losses.then_some(Harm::Lost)),
-            violated: violations.first().map(|violation| violation.property.clone()),
+            violated: violations.first().cloned(),
+            expected: expected.clone(),
             violations,
             is_interrupted: outcome.failure == Some(Error::Stopped),
             ..Answer::new(self.scenario, Vec::new(), extent)
@@ -80,7 +78,7 @@ impl Searched<'_> {
             _ if built.checks_nothing() => Some("no property applies to this scenario".to_owned()),
             _ if !missing.is_empty() => Some(format!("no run reaches {}", missing.join(", "))),
             _ if has_budget && self.outcome.spent.is_empty() => Some("no fault of the budget ever happens".to_owned()),
-            Some(kind) if expected.threshold.is_none() => Some(format!("real Kafka classes have thrown {kind}")),
+            Some(kind) if !expected.depends_on_cause() => Some(format!("real Kafka classes have thrown {kind}")),
             Some(_) | None => None,
         }
     }

@@ -4,14 +4,10 @@ use std::fmt::Write;
 
 use checker::properties::applies::summary;
 use checker::properties::shared::{Quiet, is_governed, ledger};
-use checker::properties::{no_acked_loss, no_committed_loss};
-use checker::watch::Watch;
+use models::World;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::RecordId;
-use models::{Kafka, World};
+use sim_core::Span;
 use sim_core::words::joined;
-use sim_core::{Span, register};
-use sim_formats::build::{MIN_ISR, sentence};
 use sim_text::input::numbers::seconds;
 use sim_tools::tools::configs::ClusterConfigs;
 use sim_tools::tools::describe::Filter;
@@ -114,28 +110,6 @@ impl Played {
                 _ => table(self, values, given, *wanted),
             })
             .collect()
-    }
-
-    /// Returns a sentence about an acknowledged record that is lost, if no property checks it because a setting allows the loss.
-    pub fn uncounted_loss(&self) -> Option<String> {
-        let built = &self.built;
-        let checks = |name: &str| built.properties.iter().any(|known| known.name == name);
-        let excuses = checks(no_committed_loss::ABOUT.name) && !checks(no_acked_loss::ABOUT.name);
-        if self.violation.is_some() || !excuses {
-            return None;
-        }
-        let world = self.world();
-        let all_losses = [register::<Kafka, no_acked_loss::NoAckedLoss>()];
-        let lost = Watch::new(&world, &all_losses, &[]).of(&world)?.failure.about;
-        let ledger = ledger(world.get(Slot::Ledger));
-        let is_lost = |record: &RecordId| record.to_string() == lost;
-        let partitions = built.config.all_partitions();
-        let mut acked = partitions.flat_map(|partition| ledger.promises(partition).acked.values());
-        let setting = match acked.find(|promise| is_lost(&promise.record)) {
-            Some(promise) => format!("{MIN_ISR}={}", promise.copies.promised),
-            None => "acks=1".to_owned(),
-        };
-        Some(sentence(&[setting]))
     }
 
     /// Returns the liveness properties that the last state has exempted, and the reason.

@@ -1,11 +1,7 @@
-//! The settings that a scenario really has, and the losses that they allow.
-
-use checker::properties::{Losses, PROPERTIES, no_acked_loss};
+//! The settings that a scenario really has.
 
 use super::clients::model_acks;
-use super::names::is_requested;
 use super::topics::{MIN_ISR, settings};
-use crate::scenario::event::{Disk, Event, StopKind};
 use crate::scenario::schema::{Acks, Scenario};
 
 /// A text with the values in force where it names settings of the scenario: `acks=all`, `min.insync.replicas=2`.
@@ -54,83 +50,6 @@ fn producers(scenario: &Scenario) -> impl Iterator<Item = Acks> + '_ {
     scenario.clients.iter().filter_map(|client| Some(client.writes()?.0))
 }
 
-/// Returns the note `losses that min.insync.replicas=1 allows are not counted: ...`. Returns `None` if such losses are
-/// impossible or counted.
-pub fn uncounted_losses(scenario: &Scenario) -> Option<String> {
-    let mut requested = PROPERTIES.iter().filter(|property| is_requested(scenario, property));
-    let counts_all = requested.clone().any(|property| property.about == no_acked_loss::ABOUT);
-    if counts_all || !requested.any(|property| property.losses != Losses::NotCovered) {
-        return None;
-    }
-    let failures = Failures::of(scenario);
-    let mut allowing: Vec<String> = Vec::new();
-    if producers(scenario).any(|acks| acks == Acks::One) && failures.brokers > 0 {
-        allowing.push("acks=1".to_owned());
-    }
-    if producers(scenario).any(|acks| acks == Acks::All) {
-        let min_isr = scenario.topics.iter().map(|topic| settings(scenario, topic).min_isr);
-        // One copy is promised: the end of one broker is enough of a risk to name it.
-        let allows = |min_isr: &u8| match *min_isr {
-            0 | 1 => failures.brokers > 0,
-            copies => failures.disks >= u32::from(copies),
-        };
-        allowing.extend(min_isr.filter(allows).min().map(|min| format!("{MIN_ISR}={min}")));
-    }
-    (!allowing.is_empty()).then(|| sentence(&allowing))
-}
-
-/// The sentence on losses that these settings allow.
-pub fn sentence(allowing: &[String]) -> String {
-    let verb = if allowing.len() == 1 { "allows" } else { "allow" };
-    let settings = allowing.join(" and ");
-    let property = no_acked_loss::ABOUT.name;
-    format!("losses that {settings} {verb} are not counted: `--property {property}`")
-}
-
-/// How many brokers may end, and how many disks may lose what was on them.
-#[derive(Default)]
-struct Failures {
-    brokers: u32,
-    disks: u32,
-}
-
-impl Failures {
-    fn of(scenario: &Scenario) -> Self {
-        let all = scenario.brokers.len() as u32;
-        let faults = &scenario.faults;
-        let power = u32::from(faults.power)
-            + all
-                * [faults.power_all, faults.rack_power, faults.rack_wipe]
-                    .map(u32::from)
-                    .iter()
-                    .sum::<u32>();
-        let mut failures = Self {
-            brokers: u32::from(faults.kill) + power + u32::from(faults.wipe),
-            disks: power + u32::from(faults.wipe),
-        };
-        for event in scenario.events() {
-            let (brokers, disks) = match event {
-                Event::Stop {
-                    how: StopKind::Kill, ..
-                } => (1, 0),
-                Event::Stop {
-                    how: StopKind::PowerLoss,
-                    ..
-                } => (1, 1),
-                Event::Start {
-                    disk: Disk::Wiped | Disk::OtherCluster,
-                    ..
-                } => (0, 1),
-                Event::PowerAll { .. } => (all, all),
-                _ => (0, 0),
-            };
-            failures.brokers += brokers;
-            failures.disks += disks;
-        }
-        failures
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -164,18 +83,5 @@ mod tests {
             corrected(text, &tour(1)),
             "One partition, acks=all, min.insync.replicas=1, seed=3"
         );
-    }
-
-    #[test]
-    fn losses_that_settings_allow_are_named_only_where_they_can_happen_and_are_not_counted() {
-        let said = "losses that min.insync.replicas=1 allows are not counted: `--property no-acked-loss`";
-        assert_eq!(uncounted_losses(&tour(1)).as_deref(), Some(said));
-        assert_eq!(uncounted_losses(&tour(2)), None, "no disk loses anything");
-        let mut power = tour(2);
-        power.faults.power = 2;
-        assert!(uncounted_losses(&power).expect("two disks may").contains("replicas=2"));
-        let mut counted = tour(1);
-        counted.properties = vec!["no-acked-loss".to_owned()];
-        assert_eq!(uncounted_losses(&counted), None);
     }
 }

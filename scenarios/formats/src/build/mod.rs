@@ -46,7 +46,7 @@ use crate::scenario::schema::{Clock, Control, Scenario, Start};
 
 pub use clients::{FRESH, Roster, model_acks};
 pub use coordination::{is_hosted, with_switches};
-pub use in_force::{corrected, sentence, uncounted_losses};
+pub use in_force::corrected;
 use names::client_properties;
 pub use names::{LeftOut, left_out, liveness, meets_need, names, not_applicable, properties, step_properties};
 pub use refusal::Refusal;

@@ -53,6 +53,7 @@ impl Scenario {
             allow_invalid: false,
             earlier_model: false,
             fail_on: None,
+            followers_keep_up: false,
             version: FORMAT_VERSION,
             prelude: None,
         }

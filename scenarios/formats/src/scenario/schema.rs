@@ -163,10 +163,14 @@ pub struct Scenario {
     /// The expected result, which decides the exit code. Example: `expect: Violates("isr-complete")`.
     #[serde(default)]
     pub expect: Expectation,
-    /// The outcomes with which a search fails, as with `--fail-on` (see `docs/checking.md#exit-codes`). Default: each violation of a
-    /// checked property that the scenario does not expect. Example: `fail_on: New`.
+    /// The causes of damage with which a search or a run fails, as with `--fail-on` (see `docs/checking.md#exit-codes`). Default: `Any`.
+    /// Example: `fail_on: New`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fail_on: Option<FailOn>,
+    /// Lets a search assume that no follower lags, as `timeout: 0` in `faults` does (see `docs/checking.md#lagging-followers`). Example:
+    /// `followers_keep_up: true`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub followers_keep_up: bool,
     /// Accepts a topic that a real cluster would refuse, so that the run shows Kafka's error. Example: `allow_invalid: true`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub allow_invalid: bool,
@@ -310,9 +314,11 @@ pub struct Omission {
 /// The verdict that a scenario claims.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Expectation {
-    /// No violation.
+    /// No damage.
     #[default]
     Holds,
+    /// A lost record, which the settings allow or a known bug causes.
+    Lost,
     /// A violation of this property, or the known bug with this name. Another bug then fails the scenario.
     Violates(String),
     /// Any verdict.

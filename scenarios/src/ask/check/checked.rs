@@ -54,7 +54,7 @@ impl Checked {
         match self.past_known.coverage {
             Some(Coverage::AllStates(states)) => Extent::AllStates(states),
             // Exit code 0 of `check` stands for a proof.
-            Some(Coverage::Events(events)) if search.question.expected.threshold.is_some() => {
+            Some(Coverage::Events(events)) if search.question.expected.depends_on_cause() => {
                 let events = counted(events, "random event");
                 Extent::Inconclusive(
                     Doubt::Incomplete,

@@ -54,21 +54,19 @@ fn check_by_kind(question: &Question, host: &dyn Host) -> Result<Findings<Checke
     let built = setup(question)?;
     let is_open = question.exhaustive.is_unbounded() && !question.expected.expects_violation();
     if is_open && let Some(mut of_kinds) = by_kind::ask(question, &built, host, check_whole, Checked::cases)? {
-        let is_decided = of_kinds.answer.violated.is_some() && of_kinds.exit == Exit::Unexpected;
+        let is_decided = of_kinds.answer.failing().is_some();
         let is_hopeless = built.config.partitions.len() > by_kind::PARTITIONS_SEARCHED_MAX || host.stop().is_some();
         if !is_decided && !is_hopeless {
             let mut of_whole = check_whole(question, host)?;
             of_whole.answer.include(of_kinds.answer);
-            of_whole.exit = question.expected.exit(&of_whole.answer);
-            return Ok(of_whole);
+            return Ok(Findings::new(of_whole.answer, of_whole.details));
         }
         if let Extent::AllStates(_) = of_kinds.answer.extent {
             let why = "all states of single partitions were searched, but not those of the whole cluster";
             of_kinds.answer.extent = Extent::Inconclusive(Doubt::Incomplete, why.to_owned());
         }
         of_kinds.details.verdicts.leave_open();
-        of_kinds.exit = question.expected.exit(&of_kinds.answer);
-        return Ok(of_kinds);
+        return Ok(Findings::new(of_kinds.answer, of_kinds.details));
     }
     check_whole(question, host)
 }

@@ -7,7 +7,7 @@ use sim_search::search::Traces;
 
 use super::{Cycles, SearchOutcome, symbolic};
 use crate::ask::search::Search;
-use crate::diagnosis::answer::{Answer, Extent, Outcome};
+use crate::diagnosis::answer::Outcome;
 use crate::diagnosis::case::{Case, shortened};
 use crate::diagnosis::gaps::Gap;
 use crate::diagnosis::judge::Judged;
@@ -62,14 +62,8 @@ impl PastKnown {
         if !past.can_go_on || past.accepted.is_some() {
             return Ok(past);
         }
-        // If the bug passes the threshold, the exit code depends on whether there is another violation.
-        let needs_proof = question.exhaustive.is_unbounded()
-            && question.expected.threshold.as_ref().is_some_and(|threshold| {
-                let outcomes = vec![Outcome::of(&first)];
-                threshold
-                    .failing(&Answer::new(scenario, outcomes, Extent::FirstViolation))
-                    .is_none()
-            });
+        // If the user accepts the bug, the exit code depends on whether there is another violation.
+        let needs_proof = question.exhaustive.is_unbounded() && question.expected.accepts_outcome(&Outcome::of(&first));
         let effort = if needs_proof {
             Effort { work: 0, ..EFFORT }
         } else {

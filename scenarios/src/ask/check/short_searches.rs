@@ -12,7 +12,7 @@ use super::monitor::Monitor;
 use super::{AcceptedLoss, Checked};
 use crate::ask::host::Progress;
 use crate::ask::search::Search;
-use crate::diagnosis::answer::{Answer, Doubt, Extent, Origin, Outcome, Violation};
+use crate::diagnosis::answer::{Answer, Doubt, Extent, Origin, Outcome};
 use crate::diagnosis::assumptions::assumptions_of;
 use crate::diagnosis::gaps::{Gap, lacks_timeouts};
 use crate::diagnosis::judge::Judged;
@@ -24,6 +24,9 @@ pub(super) struct ShortSearches<'s> {
     /// Whether they may look for outcomes of their own.
     may_search: bool,
     has_looked_for_narrow_losses: bool,
+    has_looked_for_lag: bool,
+    /// Whether they have made the rest of the exhaustive search needless.
+    has_ended_proof: bool,
 }
 
 impl<'s> ShortSearches<'s> {
@@ -33,11 +36,11 @@ impl<'s> ShortSearches<'s> {
         let is_open = !question.expected.expects_violation();
         let may_search = is_open && options.is_unbounded();
         let has_all_runs = !options.kills_only_brokers && options.bounds.max_depth.is_none();
-        let mut survey = Survey::new(search.judge, question.first_seed)
-            .counting_delays(may_search)
-            .announcing(announce);
+        let mut survey = search.survey().counting_delays(may_search).announcing(announce);
         if may_search {
-            survey.search_with_few_delays(|harm| harm == Harm::Lost || question.scenario.properties.is_empty());
+            let is_asked =
+                |harm| question.scenario.properties.is_empty() || question.sampling.also_asked.contains(&harm);
+            survey.search_with_few_delays(|harm| harm == Harm::Lost || is_asked(harm));
         }
         if may_search && question.scenario.properties.is_empty() {
             survey.search_for_harms();
@@ -49,6 +52,8 @@ impl<'s> ShortSearches<'s> {
             survey,
             may_search,
             has_looked_for_narrow_losses: false,
+            has_looked_for_lag: false,
+            has_ended_proof: false,
         }
     }
 
@@ -75,13 +80,26 @@ impl<'s> ShortSearches<'s> {
         }
     }
 
-    /// Breaks if a short search violates safety within the fault budget, which decides the question.
+    fn look_for_loss_by_lag(&mut self) {
+        if self.may_search && !std::mem::replace(&mut self.has_looked_for_lag, true) {
+            self.survey.search_with_lagging_followers();
+        }
+    }
+
+    /// Whether a short search has a loss that fails the question, although it may violate no property.
+    fn has_failing_loss(&self) -> bool {
+        let expected = &self.search.question.expected;
+        self.may_search && self.survey.loss().is_some_and(|loss| !expected.accepts_outcome(loss))
+    }
+
+    /// Breaks if a short search violates safety or loses a record, which decides the question.
     pub(super) fn known_violation(&mut self) -> ControlFlow<Option<Found>> {
         let is_of_safety = |judged: &Judged| {
             let entry = checker::properties::find(judged.case.property());
             entry.is_some_and(|entry| entry.end.or(entry.hosted.end).is_none())
         };
         self.look_for_narrow_losses();
+        self.look_for_loss_by_lag();
         let question = self.search.question;
         let violations: Vec<Judged> = self.survey.selected_violations().filter(is_of_safety).collect();
         match violations
@@ -89,9 +107,13 @@ impl<'s> ShortSearches<'s> {
             .find(|judged| judged.case.scenario == question.scenario)
         {
             Some(judged) => ControlFlow::Break(Some(judged.case.found.clone())),
-            // A threshold also asks whether there is a violation with another cause.
-            None if violations.is_empty() || question.expected.threshold.is_some() => ControlFlow::Continue(()),
-            None => ControlFlow::Break(None),
+            // A violation with another cause can still change the exit code.
+            None if question.expected.depends_on_cause() => ControlFlow::Continue(()),
+            None if violations.is_empty() && !self.has_failing_loss() => ControlFlow::Continue(()),
+            None => {
+                self.has_ended_proof = true;
+                ControlFlow::Break(None)
+            }
         }
     }
 
@@ -119,7 +141,11 @@ impl<'s> ShortSearches<'s> {
 
     /// Returns the answer of a finished search. A violation that only the short searches find goes into its verdicts, too.
     pub(super) fn finish(mut self, checked: &mut Checked) -> Answer {
-        let mut extent = checked.extent(self.search);
+        let mut extent = if self.has_ended_proof {
+            Extent::FirstViolation
+        } else {
+            checked.extent(self.search)
+        };
         let watched = self.add_violations_of(checked);
         let counterexample = checked.counterexample().map(|case| case.property());
         let is_proved = counterexample.is_none() && matches!(extent, Extent::AllStates(_));
@@ -129,9 +155,9 @@ impl<'s> ShortSearches<'s> {
             // The search has ended before it has seen all states of the release, so a known bug may still lose a record.
             self.look_for_narrow_losses();
         }
+        self.look_for_loss_by_lag();
         if self.may_search {
             self.survey.minimise_faults();
-            self.survey.try_lagging_followers();
         }
         let beside = if counterexample.is_none() {
             self.survey.selected_violations().next()
@@ -140,21 +166,26 @@ impl<'s> ShortSearches<'s> {
         };
         if let Some(judged) = &beside {
             self.survey.add_selected(judged);
-            if !is_proved && self.search.question.expected.threshold.is_none() {
+            if !is_proved && !self.search.question.expected.depends_on_cause() {
                 extent = Extent::FirstViolation;
             }
         }
         let mut answer = self.survey.answer(extent, &watched);
         answer.origin = Origin::Check;
         answer.violated = counterexample.map(str::to_owned);
-        answer.violations = checked.past_known.violations.iter().map(violation).collect();
+        answer.violations = checked
+            .past_known
+            .violations
+            .iter()
+            .map(|judged| judged.case.property().to_owned())
+            .collect();
         if let Some(property) = checked.past_known.accepted {
-            property.clone_into(&mut answer.violations[0].property);
+            property.clone_into(&mut answer.violations[0]);
         }
         if let Some(beside) = beside {
             checked.verdicts.add_violation(beside.case.property());
             answer.violated = Some(beside.case.property().to_owned());
-            answer.violations.push(violation(&beside));
+            answer.violations.push(beside.case.property().to_owned());
         }
         let of_short_searches = std::mem::take(&mut answer.gaps);
         answer.gaps = [
@@ -192,12 +223,5 @@ impl<'s> ShortSearches<'s> {
             trace.iter().for_each(|trace| self.survey.add_trace(property, trace));
         }
         watched
-    }
-}
-
-fn violation(judged: &Judged) -> Violation {
-    Violation {
-        property: judged.case.property().to_owned(),
-        bug: judged.known.map(|known| known.name.as_str()),
     }
 }

@@ -14,7 +14,7 @@ use crate::ask::Question;
 use crate::ask::host::Stop;
 use crate::ask::question::Strategy;
 use crate::ask::search::Search;
-use crate::diagnosis::answer::{Answer, Doubt, Extent, Outcome, SearchStage, Violation};
+use crate::diagnosis::answer::{Answer, Doubt, Extent, Outcome, SearchStage};
 use crate::diagnosis::assumptions::assumptions_of;
 use crate::diagnosis::case::Case;
 use crate::diagnosis::gaps::{Exercise, Gap, Gaps, unmodelled_bugs};
@@ -187,7 +187,6 @@ impl Explored {
             (
                 question.expected.accepts(judged.case.property()),
                 judged.known.is_none(),
-                Some(judged.name()) != question.expected.tolerated,
             )
         };
         let of_seeds = self.violations().map(weight).max();
@@ -256,27 +255,14 @@ impl Explored {
         if let Some((_, seed)) = self.tried.losing
             && !answer.outcomes.iter().any(Outcome::is_loss)
         {
-            let doubt = if self.vacuous.is_some() {
-                Doubt::Incomplete
-            } else {
-                Doubt::UnconfirmedLoss
-            };
             let why = format!(
                 "with seed {seed}, no replica has an acknowledged record, but no run has elected a leader without it"
             );
-            answer.extent = Extent::Inconclusive(doubt, why);
+            answer.extent = Extent::Inconclusive(Doubt::Incomplete, why);
         }
-        let of_groups = self
-            .groups
-            .iter()
-            .map(|group| (group.first.case.property(), group.first.known));
-        let violations = of_groups.chain(self.first.iter().map(|first| (first.property, first.known)));
-        answer.violations = violations
-            .map(|(property, known)| Violation {
-                property: property.to_owned(),
-                bug: known.map(|known| known.name.as_str()),
-            })
-            .collect();
+        let of_groups = self.groups.iter().map(|group| group.first.case.property());
+        let violations = of_groups.chain(self.first.iter().map(|first| first.property));
+        answer.violations = violations.map(str::to_owned).collect();
         answer.violated = self.first.as_ref().map(|first| first.property.to_owned());
         answer.gaps.splice(0..0, gaps.all);
         answer

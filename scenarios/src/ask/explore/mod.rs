@@ -7,6 +7,7 @@ mod seeds;
 mod seeds_only;
 mod small_world;
 mod stages;
+mod stages_then_runs;
 
 use models::config::TimeModel;
 use sim_core::words::counted;
@@ -26,6 +27,10 @@ pub use small_world::SmallWorldSearch;
 /// # Errors
 /// If the scenario cannot be simulated.
 pub fn explore(question: &Question, host: &dyn Host) -> Result<Findings<Explored>, Refusal> {
+    if let Some(of_stages) = question.for_stages() {
+        let of_stages = release::ask(&of_stages, host, explore_by_kind)?;
+        return Ok(stages_then_runs::joined(of_stages, explore_whole(question, host)?));
+    }
     release::ask(question, host, explore_by_kind)
 }
 

@@ -20,13 +20,9 @@ const LOSING_SEEDS_MAX: usize = 20;
 /// Adds the outcomes of the seeds, if no other stage has searched for those that the settings allow.
 pub(super) fn add_outcomes(search: &Search<'_>, survey: &mut Survey<'_>, explored: &Explored) {
     let question = search.question;
-    if question.sampling.repeats == Repeats::All {
-        survey.search_for_harms();
-    }
-
     let repeats_first = question.sampling.repeats != Repeats::None && explored.tried.first.is_none();
     if repeats_first {
-        let first = first_runs(search, explored);
+        let first = first_runs(explored);
         survey.search_with(survey.open_properties(), &|remaining, built| {
             repeat(search, &first, remaining, built)
         });
@@ -57,12 +53,11 @@ pub(super) fn add_losses(search: &Search<'_>, survey: &mut Survey<'_>, explored:
     }
 }
 
-fn first_runs<'e>(search: &Search<'_>, explored: &'e Explored) -> Vec<&'e Run> {
-    let repeats_all = search.question.sampling.repeats == Repeats::All;
+fn first_runs(explored: &Explored) -> Vec<&Run> {
     let mut events = 0;
     let is_early = |run: &&Run| {
         events += run.events;
-        repeats_all || events - run.events < REPEATED_EVENTS
+        events - run.events < REPEATED_EVENTS
     };
     explored.counted_runs().iter().take_while(is_early).collect()
 }

@@ -172,7 +172,7 @@ impl<'s> Seeds<'s> {
         let is_explored = sampling.strategy != Strategy::SingleRuns;
         let is_stopped = || search.host.stop().is_some();
         // Only a shrunk trace shows which bug it has met.
-        if !sampling.shrinks || !sampling.passes_known_bugs {
+        if !sampling.shrinks {
             if is_explored {
                 return work(&Explorer::new(plan, &is_stopped), None);
             }

@@ -1,4 +1,4 @@
-//! The search for a user who has chosen how to sample, with `--sampler` or `--runs`. It only runs the seeds.
+//! The search for a user who has chosen how to sample, and the single runs of `--runs`. It only runs the seeds.
 
 use sim_formats::build::Refusal;
 

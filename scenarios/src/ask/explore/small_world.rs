@@ -10,9 +10,9 @@ use sim_formats::scenario::schema::Scenario;
 use sim_search::engine::SearchVerdict;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
-use crate::ask::Question;
 use crate::ask::host::Progress;
 use crate::ask::search::Search;
+use crate::ask::{Question, Strategy};
 use crate::bugs::small::SmallWorld;
 use crate::bugs::trial::{TrialError, TrialLimits};
 use crate::bugs::{self, Bug, embedded_bug};
@@ -56,7 +56,8 @@ impl Display for SmallWorldSearch {
 
 /// Returns the bug to search if no run violates a property, with the limits of that search.
 pub(super) fn bug_to_search(question: &Question, plan: &Plan<'_>) -> Option<(Bug, TrialLimits)> {
-    if !question.expected.expects_violation() || plan.runs == 0 {
+    let is_searched_by_stages = question.has_stages() && question.sampling.strategy == Strategy::SingleRuns;
+    if !question.expected.expects_violation() || plan.runs == 0 || is_searched_by_stages {
         return None;
     }
     let name = &question.scenario.name;

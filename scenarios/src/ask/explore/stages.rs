@@ -231,17 +231,17 @@ impl<'s> Stages<'s> {
     }
 }
 
-/// Looks for the worst outcome with fewer faults, and for a change that prevents it.
+/// Looks for a loss by lagging followers, for the worst outcome with fewer faults, and for a change that prevents it.
 fn explain(search: &Search<'_>, survey: &mut Survey<'_>, explored: &mut Explored) -> Answer {
     let sampling = &search.question.sampling;
+    if !search.question.expected.expects_violation() {
+        survey.during(SearchStage::Explain, Survey::search_with_lagging_followers);
+    }
     if sampling.shrinks {
         // Shrinking keeps the order of a run, and another order may need fewer faults.
         survey.during(SearchStage::Explain, Survey::minimise_faults);
     }
     explored.add_violation_that_seeds_missed(search.question, survey);
-    if explored.first.is_none() {
-        survey.during(SearchStage::Explain, Survey::try_lagging_followers);
-    }
 
     let mut answer = explored.answer(search, survey);
     if sampling.shrinks && sampling.seeks_remedy {

@@ -5,13 +5,13 @@ use sim_text::input::diagnostic::Kind;
 /// The exit codes, as `sim help` documents them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Exit {
-    /// The outcome matches the expectation.
+    /// Nothing is wrong, or the user has expected or accepted what happened.
     Expected,
-    /// The outcome differs from the expectation.
+    /// The verdict names damage or a failed expectation, whatever its cause.
     Unexpected,
     /// The command line is wrong.
     Usage,
-    /// The command reached a limit before it had a verdict.
+    /// The command cannot tell.
     Inconclusive,
     /// An input or output file cannot be used.
     UnusableInput,
@@ -26,21 +26,15 @@ pub enum Exit {
 impl Exit {
     /// All codes with their descriptions, for `sim help`.
     pub const TABLE: [(Exit, &'static str); 8] = [
+        (Exit::Expected, "nothing is wrong, or you have expected or accepted it"),
+        (Exit::Unexpected, "the verdict names damage or a failed expectation"),
+        (Exit::Usage, "the command line is wrong"),
         (
-            Exit::Expected,
-            "the outcome matches the expectation (a found, expected violation is 0)",
+            Exit::Inconclusive,
+            "sim cannot tell, for example because it reached a limit",
         ),
-        (
-            Exit::Unexpected,
-            "unexpected outcome: a violation, a cell that differs, a changed table",
-        ),
-        (
-            Exit::Usage,
-            "wrong usage: unknown flag, missing argument, contradictory flags",
-        ),
-        (Exit::Inconclusive, "inconclusive: a limit was reached before a verdict"),
-        (Exit::UnusableInput, "unusable input: scenario, trace, recording, file"),
-        (Exit::ReplayMismatch, "the trace does not replay on this build"),
+        (Exit::UnusableInput, "a file cannot be read or written"),
+        (Exit::ReplayMismatch, "a stored run no longer shows what it recorded"),
         (Exit::Defect, "a bug in sim itself"),
         (Exit::Interrupted, "interrupted"),
     ];

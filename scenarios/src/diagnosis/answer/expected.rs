@@ -1,65 +1,76 @@
-//! What a user expects of an answer, and the one function that turns the two into an exit code.
+//! What a user expects of an answer, and the damage that this accepts.
+
+use std::fmt;
 
 use checker::properties::Harm;
 use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 
-use super::{Answer, Cause, Doubt, Exit, Extent, Origin, Outcome, Violation};
+use super::{Answer, Cause, Exit, Origin, Outcome, Verdict};
 
-/// What a user expects of an answer.
+/// What a user expects of an answer. By default, any damage fails it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Expected {
     pub claim: Claim,
-    /// It decides in place of the claim, which is then [`Claim::Holds`], so that a search goes on past known bugs.
-    pub threshold: Option<Threshold>,
-    /// A known bug that does not contradict [`Claim::Holds`].
-    pub tolerated: Option<&'static str>,
+    /// The causes of damage that fail the answer, unless the claim names that damage.
+    pub fail_on: FailOn,
 }
 
-/// A claim about the properties that a scenario checks.
+/// The damage that a user expects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
+    /// None.
     Holds,
+    /// A lost record.
+    Lost,
+    /// A violation of this property. A search ends at it.
     Violates(String),
     SomeViolation,
+    /// This bug or property must appear. A search goes on past it, and `fail_on` decides about all other damage.
+    Shows(String),
+    /// Any damage, or none.
     Any,
 }
 
-/// Decides by the causes of the outcomes whether an answer passes.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Threshold {
-    pub fail_on: FailOn,
-    /// The bug or the property that must appear. That bug fails no threshold.
-    pub expected: Option<String>,
-    /// Whether the user has only named a bug, and no threshold.
-    pub is_implied: bool,
+impl Default for Expected {
+    fn default() -> Self {
+        Self {
+            claim: Claim::Holds,
+            fail_on: FailOn::Any,
+        }
+    }
 }
 
 impl Expected {
-    /// Returns what a scenario expects. `fail_on` replaces its own, and `claim` replaces both. [`Claim::SomeViolation`] keeps a
-    /// property that the scenario names.
+    /// Returns what a scenario expects. `fail_on` replaces everything but an expected bug, and `claim` replaces everything.
+    /// [`Claim::SomeViolation`] keeps a property that the scenario names.
     pub fn of(scenario: &Scenario, fail_on: Option<FailOn>, claim: Option<Claim>) -> Self {
-        let of_scenario = match &scenario.expect {
-            Expectation::Holds => Claim::Holds,
-            Expectation::Any => Claim::Any,
-            Expectation::Violates(bug) if checker::properties::find(bug).is_none() => Claim::SomeViolation,
-            Expectation::Violates(property) => Claim::Violates(property.clone()),
-        };
-        let (claim, threshold) = match (claim, Threshold::of(scenario, fail_on)) {
-            (Some(Claim::SomeViolation), _) if matches!(of_scenario, Claim::Violates(_)) => (of_scenario, None),
+        let is_property = |name: &str| checker::properties::find(name).is_some();
+        let stated = fail_on.or(scenario.fail_on);
+        let (claim, fail_on) = match (claim, &scenario.expect) {
+            (Some(Claim::SomeViolation), Expectation::Violates(name)) if is_property(name) => {
+                (Claim::Violates(name.clone()), None)
+            }
             (Some(claim), _) => (claim, None),
-            (None, Some(threshold)) => (Claim::Holds, Some(threshold)),
-            (None, None) => (of_scenario, None),
+            (None, Expectation::Violates(bug)) if !is_property(bug) => {
+                (Claim::Shows(bug.to_lowercase()), stated.or(Some(FailOn::Bug)))
+            }
+            (None, _) if fail_on.is_some() => (Claim::Holds, fail_on),
+            (None, Expectation::Violates(name)) if stated.is_some() => (Claim::Shows(name.clone()), stated),
+            (None, Expectation::Violates(name)) => (Claim::Violates(name.clone()), None),
+            (None, Expectation::Lost) => (Claim::Lost, stated),
+            (None, Expectation::Any) if stated.is_none() => (Claim::Any, None),
+            (None, Expectation::Any | Expectation::Holds) => (Claim::Holds, stated),
         };
         Self {
             claim,
-            threshold,
-            tolerated: None,
+            fail_on: fail_on.unwrap_or(FailOn::Any),
         }
     }
 
-    pub fn fail_on(&self) -> Option<FailOn> {
-        self.threshold.as_ref().map(|threshold| threshold.fail_on)
+    /// Whether some causes of damage pass and others fail, so that the first damage does not answer the question.
+    pub fn depends_on_cause(&self) -> bool {
+        self.fail_on != FailOn::Any || matches!(self.claim, Claim::Shows(_))
     }
 
     /// Whether a search waits for one violation, and so asks about nothing else.
@@ -70,182 +81,139 @@ impl Expected {
     /// Whether a violation of this property meets the claim.
     pub(crate) fn accepts(&self, property: &str) -> bool {
         match &self.claim {
-            Claim::Holds => false,
+            Claim::Holds | Claim::Lost | Claim::Shows(_) => false,
             Claim::Violates(expected) => expected == property,
             Claim::SomeViolation | Claim::Any => true,
         }
     }
 
-    /// Returns the exit code of an answer.
-    pub fn exit(&self, answer: &Answer) -> Exit {
-        let exit = match answer.origin {
-            Origin::Explore | Origin::Check | Origin::Run => self.usual_exit(answer),
-            // The user has ended the run early, so it need not decide anything.
-            Origin::PartOfRun => forgive_doubt(self.usual_exit(answer), answer),
-            Origin::Steps(_) => answer.verdict().exit(),
+    /// Whether this damage passes by its cause, or as the expected loss.
+    pub(crate) fn accepts_outcome(&self, outcome: &Outcome) -> bool {
+        let is_named = match &self.claim {
+            Claim::Shows(name) => outcome.cause.name() == Some(name),
+            Claim::Lost => outcome.cause != Cause::New && (outcome.is_loss() || outcome.cause.is_allowed()),
+            Claim::Any => true,
+            Claim::Holds | Claim::Violates(_) | Claim::SomeViolation => false,
+        };
+        is_named || !outcome.cause.fails(self.fail_on)
+    }
+
+    /// Returns what real Kafka servers can check of it. Without random faults they recognise no known bug, so any violation can be the
+    /// expected one.
+    pub fn on_servers(&self) -> Self {
+        match self.claim {
+            Claim::Shows(_) => Self {
+                claim: Claim::SomeViolation,
+                ..Self::default()
+            },
+            _ => self.clone(),
+        }
+    }
+}
+
+impl Answer {
+    /// Sets what the user expects of it.
+    #[must_use]
+    pub fn expecting(self, expected: &Expected) -> Self {
+        Self {
+            expected: expected.clone(),
+            ..self
+        }
+    }
+
+    /// Returns its exit code, which is that of its verdict. Damage that the user has expected or accepted is left out of that verdict.
+    pub fn exit(&self) -> Exit {
+        let verdict = match self.origin {
+            Origin::Steps(_) => self.verdict(),
+            _ if self.has_expected_violation() => Verdict::AsExpected,
+            _ if self.has_unaccepted_damage() => self.verdict(),
+            _ => self.verdict_without_damage(),
+        };
+        let exit = match self.origin {
+            // A changed Kafka can hang its JVM, and a finding without an explanation then matters more than the failure.
             Origin::Classes {
                 has_unexplained,
-                has_failed,
-            } => match self.exit_on_classes(answer, has_unexplained) {
-                // A changed Kafka can hang its JVM, and the finding then matters more than the failure.
-                Exit::Unexpected if has_unexplained => Exit::Unexpected,
-                _ if has_failed => Exit::UnusableInput,
-                exit => exit,
-            },
-            Origin::Servers => self.on_servers().exit_on_servers(answer),
+                has_failed: true,
+            } if !has_unexplained || verdict.exit() != Exit::Unexpected => Exit::UnusableInput,
+            _ => verdict.exit(),
         };
+
         // A proof or a counterexample stands, whenever the interruption came.
-        let is_decided = answer.origin == Origin::Check && self.threshold.is_none() && exit != Exit::Inconclusive;
-        exit.unless_interrupted(answer.is_interrupted && !is_decided)
+        let is_decided =
+            self.origin == Origin::Check && !self.expected.depends_on_cause() && exit != Exit::Inconclusive;
+        exit.unless_interrupted(self.is_interrupted && !is_decided)
     }
 
-    /// Returns what is left of it on whole servers without storms, which recognise no known bug. Each is new there, so `--fail-on new` acts
-    /// as `bug`, and any violation can be the bug that a scenario names.
-    pub fn on_servers(&self) -> Self {
-        let mut expected = self.clone();
-        if expected.threshold.take_if(|threshold| threshold.is_implied).is_some() {
-            expected.claim = Claim::SomeViolation;
-        }
-        if let Some(threshold) = &mut expected.threshold {
-            threshold.expected = None;
-        }
-        expected
-    }
-
-    fn usual_exit(&self, answer: &Answer) -> Exit {
-        match &self.threshold {
-            Some(threshold) => threshold.exit(answer),
-            None => self.exit_by_claim(answer),
+    /// Whether it has the violation that the user waits for, and no other.
+    fn has_expected_violation(&self) -> bool {
+        let mut are_expected = self
+            .violations
+            .iter()
+            .map(|property| self.expected.accepts(property) || self.stands_for_expected_property());
+        match self.origin {
+            // A search of real Kafka classes meets other known bugs on its way to the expected violation.
+            Origin::Classes { .. } => are_expected.any(|is_expected| is_expected),
+            _ => !self.violations.is_empty() && are_expected.all(|is_expected| is_expected),
         }
     }
 
-    fn exit_on_classes(&self, answer: &Answer, has_unexplained: bool) -> Exit {
-        match &self.threshold {
-            // `--fail-on new` asks about a change, and so passes what the release has, too.
-            Some(threshold) if threshold.fail_on == FailOn::New && !has_unexplained => {
-                let mut of_change = answer.clone();
-                of_change.outcomes.retain(|outcome| outcome.cause != Cause::New);
-                threshold.exit(&of_change)
-            }
-            // The search meets other known bugs on its way to the expected violation.
-            None if answer
-                .violations
-                .iter()
-                .any(|violation| self.accepts(&violation.property)) =>
-            {
-                Exit::Expected
-            }
-            _ => self.usual_exit(answer),
-        }
-    }
-
-    fn exit_on_servers(&self, answer: &Answer) -> Exit {
-        match (&self.claim, answer.head()) {
-            // Whole servers see only harms, and a broken invariant of the model can do any of them.
-            (Claim::Violates(property), Some(head)) if !answer.violations.is_empty() => {
-                let is_met = [head.harm, Harm::BrokenInvariant].contains(&Harm::of(property));
-                if is_met { Exit::Expected } else { Exit::Unexpected }
-            }
-            (Claim::Any, _) => forgive_doubt(self.usual_exit(answer), answer),
-            _ => self.usual_exit(answer),
-        }
-    }
-
-    fn exit_by_claim(&self, answer: &Answer) -> Exit {
-        let is_accepted = |violation: &Violation| {
-            let is_tolerated = self.claim == Claim::Holds && violation.bug.is_some() && violation.bug == self.tolerated;
-            is_tolerated || self.accepts(&violation.property)
+    /// Real Kafka servers show only damage, and a broken invariant of the model can do any kind of damage.
+    fn stands_for_expected_property(&self) -> bool {
+        let (Origin::Servers, Claim::Violates(property), Some(head)) = (self.origin, &self.expected.claim, self.head())
+        else {
+            return false;
         };
-        if !answer.violations.iter().all(is_accepted) {
-            return Exit::Unexpected;
-        }
-        match &answer.extent {
-            _ if !answer.violations.is_empty() => Exit::Expected,
-            Extent::AllStates(_) | Extent::Inconclusive(Doubt::VacuousProof, _) if self.expects_violation() => {
-                Exit::Unexpected
+        [head.harm, Harm::BrokenInvariant].contains(&Harm::of(property))
+    }
+
+    fn has_unaccepted_damage(&self) -> bool {
+        let has_violation_without_outcome = self.violated.is_some() && self.head().is_none();
+        self.failing().is_some() || has_violation_without_outcome
+    }
+
+    /// Returns the worst damage that the user has neither expected nor accepted.
+    pub fn failing(&self) -> Option<&Outcome> {
+        // With real Kafka classes, `--fail-on new` asks about a change, and so passes what the nearest release has, too.
+        let is_all_in_release = matches!(
+            self.origin,
+            Origin::Classes {
+                has_unexplained: false,
+                ..
             }
-            _ if self.expects_violation() => Exit::Inconclusive,
-            Extent::Inconclusive(
-                Doubt::Incomplete | Doubt::VacuousProof | Doubt::Unfinished | Doubt::NotModelled,
-                _,
-            ) => Exit::Inconclusive,
-            // No checked property is violated, and the claim is only about those.
-            Extent::Inconclusive(Doubt::UnconfirmedLoss, _) => Exit::Expected,
-            Extent::AllStates(_) | Extent::Sample(_) | Extent::FirstViolation => Exit::Expected,
+        );
+        if self.has_expected_violation() || is_all_in_release && self.expected.fail_on == FailOn::New {
+            return None;
         }
+        let mut damage = self.head().into_iter().chain(self.damage());
+        damage.find(|outcome| !self.expected.accepts_outcome(outcome))
+    }
+
+    /// Returns the claim if the answer lacks the damage that it names.
+    pub fn missing(&self) -> Option<&Claim> {
+        let is_met = match &self.expected.claim {
+            // The user has ended the run early, so the damage may be still to come.
+            _ if self.origin == Origin::PartOfRun => true,
+            Claim::Holds | Claim::Any => true,
+            Claim::Lost => self.outcomes.iter().any(Outcome::is_loss),
+            Claim::Violates(_) | Claim::SomeViolation => self.has_expected_violation(),
+            Claim::Shows(name) => {
+                let shows = |outcome: &Outcome| outcome.cause.name() == Some(name) || outcome.property == *name;
+                self.violated.as_ref() == Some(name) || self.outcomes.iter().any(shows)
+            }
+        };
+        (!is_met).then_some(&self.expected.claim)
     }
 }
 
-/// Lets an answer without a verdict pass, unless it has broken off.
-fn forgive_doubt(exit: Exit, answer: &Answer) -> Exit {
-    let is_unfinished = matches!(answer.extent, Extent::Inconclusive(Doubt::Unfinished, _));
-    if exit == Exit::Inconclusive && !is_unfinished {
-        return Exit::Expected;
-    }
-    exit
-}
-
-impl std::fmt::Display for Claim {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Display for Claim {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Holds => f.write_str("no violation"),
+            Self::Lost => f.write_str("a lost record"),
             Self::Violates(property) => write!(f, "a violation of {property}"),
             Self::SomeViolation => f.write_str("a violation"),
+            Self::Shows(name) => f.write_str(name),
             Self::Any => f.write_str("any outcome"),
         }
-    }
-}
-
-impl Threshold {
-    /// Returns the threshold of a scenario that has `fail_on`, or that expects a bug by name. `flag` replaces the former, and an
-    /// expected property.
-    pub fn of(scenario: &Scenario, flag: Option<FailOn>) -> Option<Self> {
-        let expected = match &scenario.expect {
-            Expectation::Violates(name) => Some(name.to_lowercase()),
-            Expectation::Holds | Expectation::Any => None,
-        };
-        let is_bug = expected.iter().any(|name| checker::properties::find(name).is_none());
-        let stated = flag.or(scenario.fail_on);
-        Some(Self {
-            is_implied: stated.is_none(),
-            fail_on: stated.or(is_bug.then_some(FailOn::Bug))?,
-            expected: if is_bug || flag.is_none() { expected } else { None },
-        })
-    }
-
-    /// Returns the first outcome that fails it.
-    pub(crate) fn failing<'a>(&self, answer: &'a Answer) -> Option<&'a Outcome> {
-        let is_expected =
-            |outcome: &Outcome| self.expected.is_some() && outcome.cause.name() == self.expected.as_deref();
-        answer
-            .counted()
-            .find(|outcome| outcome.cause.fails(self.fail_on) && !is_expected(outcome))
-    }
-
-    /// Returns the expected bug or property if the answer lacks it.
-    pub(crate) fn missing(&self, answer: &Answer) -> Option<&str> {
-        let name = self
-            .expected
-            .as_deref()
-            .filter(|name| answer.violated.as_deref() != Some(name))?;
-        let shows = |outcome: &Outcome| outcome.cause.name() == Some(name) || outcome.property == name;
-        (!answer.outcomes.iter().any(shows)).then_some(name)
-    }
-
-    fn exit(&self, answer: &Answer) -> Exit {
-        match (&answer.extent, self.missing(answer)) {
-            _ if self.failing(answer).is_some() => Exit::Unexpected,
-            (Extent::AllStates(_), Some(_)) => Exit::Unexpected,
-            (Extent::Inconclusive(..), _) | (_, Some(_)) => Exit::Inconclusive,
-            (_, None) if self.is_vacuous(answer) => Exit::Inconclusive,
-            (_, None) => Exit::Expected,
-        }
-    }
-
-    /// Whether a search could not have failed for a lost record, although the user has not limited it to other properties.
-    pub(super) fn is_vacuous(&self, answer: &Answer) -> bool {
-        let scenario = &answer.scenario;
-        let is_about_records = self.expected.is_none() && scenario.properties.is_empty() && !scenario.topics.is_empty();
-        matches!(answer.origin, Origin::Explore | Origin::Check) && is_about_records && answer.lacks_producer()
     }
 }

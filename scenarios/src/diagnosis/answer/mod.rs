@@ -5,18 +5,18 @@
 //! | `outcome`, `allowed` | a harm with its cause, and the causes that are no bug |
 //! | `not_modelled` | withdraws an all-clear that depends on what the model lacks |
 //! | `stage` | the stages of a search |
-//! | `verdict` | the first word |
-//! | `expected`, `exit` | what the user expects, and the exit code that follows |
-//! | `goal` | the exit code of a search without an expectation |
+//! | `verdict`, `exit` | the first word, and its exit code |
+//! | `expected` | the damage that the user has expected or accepted |
+//! | `ending` | the verdict of a search that has no answer |
 //! | [`story`] | the few steps of a trace that explain it |
 //! | [`timed`] | the outcomes of a single run, and their lines |
 //! | [`phrases`] | faults and clusters in words |
 //! | [`text`] | the lines of an answer |
 
 mod allowed;
+mod ending;
 mod exit;
 mod expected;
-mod goal;
 mod not_modelled;
 mod outcome;
 pub mod phrases;
@@ -34,9 +34,9 @@ use crate::diagnosis::assumptions::Assumption;
 use crate::diagnosis::gaps::Gap;
 
 pub use allowed::Allowed;
+pub use ending::SearchEnd;
 pub use exit::Exit;
-pub use expected::{Claim, Expected, Threshold};
-pub use goal::{SearchEnd, SearchGoal};
+pub use expected::{Claim, Expected};
 pub(crate) use outcome::FAULTS_THAT_DESTROY_DATA;
 pub use outcome::{Cause, NO_EXCEPTION, Outcome, STEP_ENDS};
 pub use stage::{SearchStage, StageEvents};
@@ -47,6 +47,8 @@ pub use verdict::Verdict;
 pub struct Answer {
     pub origin: Origin,
     pub scenario: Scenario,
+    /// It decides which damage fails the answer.
+    pub expected: Expected,
     /// The worst one comes first.
     pub outcomes: Vec<Outcome>,
     /// The harms that were looked for within the extent.
@@ -60,8 +62,8 @@ pub struct Answer {
     pub stand_ins: Option<String>,
     /// The first violation of a property that the scenario checks.
     pub violated: Option<String>,
-    /// All such violations, which a [`Claim`] has to accept.
-    pub violations: Vec<Violation>,
+    /// The properties of all such violations.
+    pub violations: Vec<String>,
     pub gaps: Vec<Gap>,
     /// The settings, bugs and differences from Kafka for which the verdict is inconclusive.
     pub not_modelled: Vec<sim_tools::coverage::Gap>,
@@ -101,14 +103,6 @@ pub enum Origin {
     Servers,
 }
 
-/// A violation of a property that the scenario checks.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Violation {
-    pub property: String,
-    /// The known bug that it shows.
-    pub bug: Option<&'static str>,
-}
-
 /// How far a search has looked for violations that are neither allowed nor known.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Extent {
@@ -128,8 +122,6 @@ pub enum Doubt {
     Incomplete,
     /// It has seen all states, and none of them exercises what the question is about.
     VacuousProof,
-    /// A run has ended without any copy of a record, but no leader was elected without it.
-    UnconfirmedLoss,
     /// It has broken off before the end of its script or of its seeds.
     Unfinished,
     /// It has found no damage, but the model lacks something that the question touches.
@@ -153,12 +145,13 @@ pub struct Remedy {
 }
 
 impl Answer {
-    /// Creates an answer without gaps, and puts its outcomes in order.
+    /// Creates an answer without gaps or an expectation, and puts its outcomes in order.
     pub fn new(scenario: &Scenario, mut outcomes: Vec<Outcome>, extent: Extent) -> Self {
         outcomes.sort_by_key(Outcome::rank);
         Self {
             origin: Origin::Explore,
             scenario: scenario.clone(),
+            expected: Expected::default(),
             outcomes,
             watched: Vec::new(),
             extent,
@@ -195,7 +188,7 @@ impl Answer {
         let lost: Vec<&Outcome> = self.outcomes.iter().filter(|outcome| outcome.is_loss()).collect();
         let is_refuted = |gap: &Gap| match gap {
             Gap::NotRuledOut(bug) => lost.iter().any(|loss| loss.cause.name() == Some(bug)),
-            _ => matches!(gap, Gap::LossWithLag(_)) && !lost.is_empty(),
+            _ => false,
         };
         self.gaps.retain(|gap| !is_refuted(gap));
         self.assumptions.retain(|it| !other.assumptions.contains(it));

@@ -60,8 +60,8 @@ pub struct Outcome {
     pub further_crashes: u8,
     /// Whether the properties of the scenario ask about it.
     pub is_asked: bool,
-    /// Always false, because no stored trace takes part in a search. Programs of earlier releases can still read it.
-    pub is_from_stored_trace: bool,
+    /// Whether the faults of the scenario do this only if followers lag. `faults` then also has the timeouts of those followers.
+    pub needs_lag: bool,
     /// The stage of `sim explore` that has found it first.
     pub stage: Option<SearchStage>,
     /// What must be late for a loss, if a search has found that out.
@@ -233,7 +233,7 @@ impl Outcome {
             faults: Faults::default(),
             further_crashes: 0,
             is_asked: true,
-            is_from_stored_trace: false,
+            needs_lag: false,
             stage: None,
             delays: None,
             relief: None,
@@ -325,9 +325,18 @@ impl Outcome {
         self.harm == Harm::Lost && self.further_crashes == 0
     }
 
-    /// Whether it is no loss, and the settings allow it. Most clusters with retries and without idempotence have such an outcome.
+    /// Whether it is a duplicate or a reordering that the settings allow. Most producers with retries and without idempotence cause one.
     pub(crate) fn is_minor(&self) -> bool {
-        self.cause.is_allowed() && self.harm != Harm::Lost
+        self.cause.is_allowed() && matches!(self.harm, Harm::Duplicated | Harm::Reordered)
+    }
+
+    /// Returns its faults without the timeouts that only stand for lagging followers.
+    pub(super) fn faults_beside_lag(&self) -> Faults {
+        let mut faults = self.faults.clone();
+        if self.needs_lag {
+            faults.expiry = 0;
+        }
+        faults
     }
 
     pub(crate) fn fault_count(&self) -> usize {
@@ -343,7 +352,7 @@ impl Outcome {
     /// Orders the outcomes of an answer. Of two with the same harm, a bug in a narrow race is the less likely, and then the one with more faults.
     pub(crate) fn rank(&self) -> impl Ord + use<> {
         // If the settings let a record vanish, the fix of a bug with the same harm would not help.
-        let is_minor = self.is_minor() && self.harm != Harm::ReadThenGone;
+        let is_minor = self.cause.is_allowed() && !matches!(self.harm, Harm::Lost | Harm::ReadThenGone);
         let is_delay = self.harm == Harm::Delayed;
         // With acks=0, an invariant takes the place of the selected property about losses.
         let is_asked = self.is_asked

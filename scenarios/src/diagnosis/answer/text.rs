@@ -3,6 +3,7 @@
 mod cause;
 mod comparison;
 mod coverage;
+mod exit_code;
 mod outcome;
 mod remedy;
 mod second_line;
@@ -11,11 +12,10 @@ use std::fmt;
 
 use checker::properties::{Harm, no_committed_loss};
 use sim_core::words::counted;
-use sim_formats::scenario::schema::FailOn;
 use sim_text::input::quote::quoted;
 use sim_text::input::wrap;
 
-use super::{Answer, Claim, Exit, Expected, Extent, Origin, Outcome, Threshold, Verdict, phrases};
+use super::{Answer, Extent, Origin, Outcome, Verdict, phrases};
 use crate::diagnosis::remaining::NO_PROMISED_LOSS;
 
 pub use comparison::{Comparison, release_title};
@@ -81,7 +81,7 @@ impl Answer {
     pub fn lines_about(&self, cluster: String, closing: Vec<Line>) -> Vec<Line> {
         let head = self.head();
         let sentence = match head {
-            None => self.without_outcome(),
+            None => self.with_missing_damage(self.without_outcome()),
             Some(head) if head.relief.is_some() && !self.outcomes.iter().any(Outcome::is_loss) => {
                 format!("no loss was found, but {}", head.headline())
             }
@@ -119,6 +119,7 @@ impl Answer {
         rest.extend(self.assumed(true).map(|text| Line::Prose("assumes", text)));
         rest.extend(head.and_then(|head| replay_line("replay", head)));
         rest.extend(closing);
+        rest.extend(self.exit_line());
 
         let used: usize = top
             .iter()
@@ -162,10 +163,6 @@ impl Answer {
         let is_beside_loss =
             !outcome.counts() && outcome.harm >= Harm::Stuck && self.head().is_some_and(Outcome::is_loss);
         self.is_asked_by_name(outcome.harm) || !outcome.is_minor() && !is_beside_loss
-    }
-
-    fn is_asked_by_name(&self, harm: Harm) -> bool {
-        self.also_asked.contains(&harm) || self.scenario.properties.iter().any(|name| Harm::of(name) == harm)
     }
 
     /// Other origins say in their own words why they have stopped.
@@ -216,56 +213,6 @@ impl Answer {
         };
         (!is_loss || self.verdict().plain() != word)
             .then(|| Line::Prose("property", format!("{word} {property}{meaning}")))
-    }
-}
-
-impl Threshold {
-    /// Says why an answer does not pass, unless its verdict is the reason.
-    pub fn line(&self, answer: &Answer) -> Option<Line> {
-        let text = match (self.failing(answer), &self.expected) {
-            (Some(outcome), Some(expected)) => format!("{expected}, and not: {}", outcome.summary()),
-            (Some(outcome), None) if answer.head().is_none() => format!("no finding, and not: {}", outcome.summary()),
-            (Some(_), None) => return None,
-            (None, _) if self.is_vacuous(answer) => {
-                "a test for lost records, but none was written. That is INCONCLUSIVE".to_owned()
-            }
-            (None, _) => format!("{}, which was not found", self.missing(answer)?),
-        };
-        Some(Line::Prose("expected", text))
-    }
-}
-
-impl Expected {
-    /// Says why a search exits with 0 although it has found a bug or a violation.
-    pub fn exit_line(&self, answer: &Answer) -> Option<Line> {
-        if self.exit(answer) != Exit::Expected || answer.head().is_none() {
-            return None;
-        }
-        let reason = match (&self.threshold, &self.claim) {
-            (
-                Some(Threshold {
-                    expected: Some(name), ..
-                }),
-                _,
-            ) => format!("the scenario expects {name}"),
-            (
-                Some(Threshold {
-                    fail_on: FailOn::New, ..
-                }),
-                _,
-            ) => "--fail-on new accepts known bugs and allowed losses".to_owned(),
-            (Some(_), _) => "--fail-on bug accepts what the settings allow".to_owned(),
-            (None, _) if answer.violations.is_empty() => {
-                answer
-                    .head()
-                    .filter(|head| head.is_loss() && !head.cause.is_allowed())?;
-                "no checked property covers this loss with these settings. With --fail-on bug, it is 1".to_owned()
-            }
-            (None, Claim::Holds) => "the scenario expects this bug. With --fail-on bug, it is 1".to_owned(),
-            (None, Claim::Any) => "the scenario or --expect accepts any result".to_owned(),
-            (None, claim) => format!("the scenario or --expect expects {claim}"),
-        };
-        Some(Line::Prose("exit code", format!("0, because {reason}")))
     }
 }
 

@@ -23,7 +23,7 @@ use super::{Allowed, Cause, Outcome};
 use crate::diagnosis::case::Case;
 use crate::diagnosis::judge::Judge;
 
-pub use answers::{answer, answer_of_steps};
+pub use answers::{answer, answer_of_commands, answer_of_steps};
 use causes::{Causes, Repetitions};
 use run::{ALLOWED_LOSS, Symptom};
 pub use run::{Repeat, Run};

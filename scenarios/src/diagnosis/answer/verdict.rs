@@ -93,18 +93,18 @@ impl Verdict {
         }
     }
 
-    /// Returns its exit code where a user cannot expect anything else, as for steps, plans and sweeps.
+    /// Returns its exit code. Every command with a verdict takes its code from this table.
     pub fn exit(self) -> Exit {
         match self {
             Self::Holds | Self::NoneFound | Self::AsExpected | Self::AsInModel => Exit::Expected,
-            Self::Seen | Self::AsPlanClaims | Self::Passed | Self::NotJudged => Exit::Expected,
+            Self::Seen | Self::AsPlanClaims | Self::Passed => Exit::Expected,
             Self::Harm(_) | Self::NarrowLoss | Self::Violated | Self::NotAsExpected | Self::NotAsInModel => {
                 Exit::Unexpected
             }
             Self::NotSeen | Self::NotSafe | Self::Failed => Exit::Unexpected,
             Self::Safe | Self::Ready | Self::Healthy | Self::Available | Self::Explained => Exit::Expected,
             Self::Degraded | Self::Outage | Self::NotExplained => Exit::Unexpected,
-            Self::Inconclusive | Self::NotForced => Exit::Inconclusive,
+            Self::Inconclusive | Self::NotForced | Self::NotJudged => Exit::Inconclusive,
         }
     }
 }
@@ -157,49 +157,52 @@ impl Outcome {
 }
 
 impl Answer {
-    /// Returns the outcome of the first line. A limit comes before it, unless there is a loss, and a green before a minor one.
+    /// Returns the outcome of the first line, which is the worst damage. It stands, however the search has ended.
     pub fn head(&self) -> Option<&Outcome> {
-        let first = self.counted().next();
-        match (&self.extent, self.origin) {
-            (_, Origin::Explore | Origin::Check) if self.violated.is_some() => {
-                let is_violation = |outcome: &&Outcome| {
-                    self.violations
-                        .iter()
-                        .any(|violation| violation.property == outcome.property)
-                };
-                self.counted()
-                    .find(|outcome| self.can_lead(outcome) || is_violation(outcome))
-                    .or(first)
-            }
-            _ if self.violated.is_some() => first,
-            (Extent::Inconclusive(Doubt::Unfinished, _), Origin::Servers) => None,
-            // What has happened in a run stands, however that run has ended.
-            (_, Origin::Run | Origin::PartOfRun | Origin::Servers) => first,
+        // The outcome of a violation can have another property, if the search has gone on from a broken invariant.
+        let of_violation = || self.violated.as_ref().and(self.counted().next());
+        self.damage().next().or_else(of_violation)
+    }
 
-            (Extent::Inconclusive(..), _) => first.filter(|outcome| outcome.is_loss()),
-            (_, Origin::Explore | Origin::Check) => self.counted().find(|outcome| self.can_lead(outcome)),
-            _ => first,
+    /// Returns the outcomes that can be the verdict, the worst first.
+    pub(super) fn damage(&self) -> impl Iterator<Item = &Outcome> {
+        self.counted().filter(|outcome| self.is_damage(outcome))
+    }
+
+    /// A producer without idempotence can always duplicate or reorder records, and a delay ends by itself. Such outcomes are damage
+    /// only if the user has asked about them.
+    fn is_damage(&self, outcome: &Outcome) -> bool {
+        if outcome.cause == Cause::New || self.violations.contains(&outcome.property) {
+            return true;
+        }
+        match outcome.harm {
+            Harm::Delayed => false,
+            _ => !outcome.is_minor() || self.is_asked_by_name(outcome.harm),
         }
     }
 
-    /// A delay stands under `also`, and so does a harm other than a loss if the settings allow it.
-    fn can_lead(&self, outcome: &Outcome) -> bool {
-        let is_named = self.also_asked.contains(&outcome.harm) || !self.scenario.properties.is_empty();
-        outcome.cause == Cause::New
-            || outcome.harm != Harm::Delayed && (!outcome.is_minor() || is_named && self.origin == Origin::Explore)
+    pub(super) fn is_asked_by_name(&self, harm: Harm) -> bool {
+        self.also_asked.contains(&harm) || self.scenario.properties.iter().any(|name| Harm::of(name) == harm)
     }
 
     pub fn verdict(&self) -> Verdict {
-        match (self.head(), &self.extent, self.origin) {
-            (_, _, Origin::Steps(sim_steps::Verdict::AsExpected)) => Verdict::AsExpected,
-            (_, _, Origin::Steps(sim_steps::Verdict::Unexpected)) => Verdict::NotAsExpected,
-            (_, _, Origin::Steps(_)) => Verdict::Inconclusive,
-            (None, _, Origin::Check) if self.violated.is_some() => Verdict::Violated,
-            (Some(head), _, Origin::Explore | Origin::Check) if head.harm == Harm::Delayed => Verdict::Violated,
-            (Some(head), ..) => head.verdict(),
-            (None, Extent::Inconclusive(..), _) => Verdict::Inconclusive,
-            (None, _, Origin::Check) | (None, Extent::AllStates(_), Origin::Explore) => Verdict::Holds,
-            (None, ..) => Verdict::NoneFound,
+        match (self.origin, self.head()) {
+            (Origin::Steps(sim_steps::Verdict::AsExpected), _) => Verdict::AsExpected,
+            (Origin::Steps(sim_steps::Verdict::Unexpected), _) => Verdict::NotAsExpected,
+            (Origin::Steps(_), _) => Verdict::Inconclusive,
+            (_, Some(head)) => head.verdict(),
+            (_, None) if self.violated.is_some() => Verdict::Violated,
+            (_, None) => self.verdict_without_damage(),
+        }
+    }
+
+    /// Returns the verdict if there is no damage, or only damage that the user accepts.
+    pub(super) fn verdict_without_damage(&self) -> Verdict {
+        match (&self.extent, self.missing()) {
+            (Extent::AllStates(_) | Extent::Inconclusive(Doubt::VacuousProof, _), Some(_)) => Verdict::NotAsExpected,
+            (Extent::Inconclusive(..), _) | (_, Some(_)) => Verdict::Inconclusive,
+            (Extent::AllStates(_), None) => Verdict::Holds,
+            (Extent::Sample(_) | Extent::FirstViolation, None) => Verdict::NoneFound,
         }
     }
 }

@@ -6,12 +6,14 @@
 //! | `bounded` | all runs with few delays |
 //! | `exact` | all states of a small scenario |
 //! | `harm` | from a broken invariant on to its harm, and from a harm to fewer faults |
+//! | `lag` | a loss that needs lagging followers beside the faults |
 //! | `races` | rounds of runs that are guided towards a loss, on several threads |
 //! | `remedy` | a setting or a release that prevents the first outcome |
 
 mod bounded;
 mod exact;
 mod harm;
+mod lag;
 mod races;
 mod remedy;
 
@@ -273,6 +275,7 @@ impl<'s> Survey<'s> {
         if self.counts_delays && outcome.harm == Harm::Lost && outcome.delays.is_none() {
             outcome = self.with_fewest_delays(&outcome).unwrap_or(outcome);
         }
+        self.note_lag(&mut outcome);
         let is_same = |other: &&mut Outcome| other.harm == outcome.harm && other.cause.is_same_as(&outcome.cause);
         let Some(earlier) = self.outcomes.iter_mut().find(is_same) else {
             outcome.stage = self.stage;

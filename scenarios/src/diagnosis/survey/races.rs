@@ -7,17 +7,15 @@ use std::cell::{Cell, RefCell};
 
 use checker::explore::Found;
 use checker::properties::{isr_complete, no_acked_loss, no_committed_loss};
-use models::config::Config;
-use models::terms::{Lane, UncleanElection};
 use sim_core::{Purpose, Stream};
-use sim_explorer::{Delay, Flaw, Options, RoundEnd, search_races};
+use sim_explorer::{Flaw, Options, RoundEnd, search_races};
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::Scenario;
 use sim_search::in_order::run_in_order;
 
 use super::Survey;
+use super::lag::can_allow_loss;
 use crate::diagnosis::answer::{Cause, Outcome};
-use crate::diagnosis::assumptions::{Assumption, assumptions_of};
 use crate::diagnosis::case::checking;
 use crate::diagnosis::gaps::{Gap, lacks_timeouts};
 use crate::diagnosis::judge::Judged;
@@ -35,9 +33,6 @@ const EVENTS_OF_ZOOKEEPER: u64 = 775_000;
 const EVENTS_OF_ZOOKEEPER_FLAW: u64 = 4_975_000;
 /// Naming a cause takes as long as thousands of runs, so a round ends once it has met so many losses with a known cause.
 const REPEATED_LOSSES_MAX: u32 = 5;
-/// The search for a loss by lag goes on past two races that do not need lag.
-const SEARCHES_FOR_LAG_MAX: usize = 3;
-
 /// The events after which the rounds give up, for each kind of [`Flaw`] that they have seen. Each number is a sum of whole rounds.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct RaceLength([u64; 3]);
@@ -308,44 +303,4 @@ impl<'s> Survey<'s> {
         let bugs = bugs_within_reach(self.scenario());
         self.gaps.extend(bugs.into_iter().map(Gap::NotRuledOut));
     }
-
-    /// If no follower can lag in the scenario, searches whether lag alone would turn its faults into a loss.
-    pub(crate) fn try_lagging_followers(&mut self) {
-        let config = Remaining::of(self.scenario()).built().config;
-        let is_assumed = assumptions_of(self.scenario(), &config).contains(&Assumption::FollowersKeepUp);
-        if self.loss().is_some() || !is_assumed || !can_allow_loss(&config) {
-            return;
-        }
-        let replicas = config.partitions.iter().map(|placed| placed.assignment.len()).max();
-        let mut lagging = self.scenario().clone();
-        lagging.faults.expiry = replicas.unwrap_or(1) as u8 - 1;
-        let timeouts = self.timeouts_of_loss_by_lag(lagging).filter(|timeouts| *timeouts > 0);
-        self.gaps.extend(timeouts.map(Gap::LossWithLag));
-    }
-
-    /// Returns the timeouts of a loss in which only fetches are late. A race that needs other late messages is often found first, and
-    /// would hide that loss, so the search then repeats with the fix for that race.
-    fn timeouts_of_loss_by_lag(&self, mut lagging: Scenario) -> Option<u8> {
-        let is_fetch = |delay: &Delay| matches!(delay, Delay::Connection(Lane::Fetch(_), ..));
-        for _ in 0..SEARCHES_FOR_LAG_MAX {
-            let mut survey = self.of(&lagging);
-            survey.search_for_narrow_loss(RaceLength::SHORT);
-            let loss = survey.loss()?;
-            if loss.cause.is_allowed() || loss.delays.iter().flatten().all(is_fetch) {
-                return Some(loss.faults.expiry);
-            }
-            let Cause::Bug { known, .. } = loss.cause else { break };
-            lagging = changed(&lagging, &known.fix());
-        }
-        None
-    }
-}
-
-/// Whether a disk can lose records, or a replica outside the ISR can be elected.
-fn can_allow_loss(config: &Config) -> bool {
-    config.can_lose_data()
-        || config
-            .topics
-            .iter()
-            .any(|topic| topic.settings.unclean == UncleanElection::Allowed)
 }

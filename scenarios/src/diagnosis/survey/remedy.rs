@@ -164,6 +164,7 @@ impl Survey<'_> {
             .judge_whole(&case.repeated_in(&scenario)?);
         Some(Outcome {
             delays: found.delays.clone(),
+            needs_lag: found.needs_lag,
             ..Outcome::of(&judged)
         })
     }
@@ -195,6 +196,9 @@ impl Survey<'_> {
                 .map(Box::new)
         };
         survey.search_with_few_delays_for(|other| other == harm, (WORK / 4, Levels::Exhaustible));
+        if harm == Harm::Lost {
+            survey.search_with_lagging_followers();
+        }
         if worst(&survey).is_none()
             && let Some(proof) = survey.prove_with(&[])
         {

@@ -9,9 +9,6 @@ use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_formats::scenario::schema::Scenario;
 
-/// Kafka's classes cannot tell whether the settings allow a violation of this property.
-pub const READ_LOSS: &str = "no-read-loss";
-
 pub struct Gap {
     pub kind: &'static str,
     pub name: String,
@@ -115,14 +112,6 @@ pub fn of_finding(finding: &Finding) -> Option<Gap> {
         }
         _ => None,
     }
-}
-
-pub fn of_reads() -> Gap {
-    gap(
-        "omitted",
-        READ_LOSS,
-        "a record that is read and then gone is not watched if the settings allow that".to_owned(),
-    )
 }
 
 /// Returns the texts of some gaps, with one for all guesses.

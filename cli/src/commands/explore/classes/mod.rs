@@ -5,6 +5,7 @@ mod report;
 mod servers;
 mod session;
 
+use checker::properties::no_acked_loss;
 use real::Kafka;
 use real::classes::{Duration, OLDEST};
 use real::servers::{DEFAULT_SCENARIO, storms};
@@ -31,7 +32,6 @@ use crate::process::interrupt;
 use crate::servers::is_needed;
 use crate::settings::{Source, Timing};
 use crate::{classes, input, overrides};
-use gaps::READ_LOSS;
 use report::ClassesReport;
 use session::Session;
 
@@ -69,20 +69,16 @@ pub fn run(call: &mut Call<'_>, args: &Explore, name: &str) -> CommandResult {
 fn search_classes(call: &mut Call<'_>, args: &Explore, scenario: Scenario, kafka: Kafka) -> CommandResult {
     let mut setup = classes::setup(call, &scenario, &kafka)?;
     let expected = of_flags(&scenario, args.fail_on, args.expect);
-    let watches_all = expected
-        .threshold
-        .iter()
-        .any(|threshold| threshold.fail_on == FailOn::Any);
-    if watches_all {
-        setup = classes::setup(call, &checking(&scenario, &all_harms(&setup)?), &kafka)?;
+    // A question about certain settings, faults or properties is not answered by other clusters.
+    let draws_clusters =
+        args.scenario.is_none() && call.settings.overrides.is_empty() && scenario == built_in(FOR_KAFKA_CLASSES)?;
+    let fails_on_allowed_loss = expected.fail_on == FailOn::Any && matches!(expected.claim, Claim::Holds | Claim::Lost);
+    if fails_on_allowed_loss && !draws_clusters && !setup.built().checks_nothing() {
+        setup = classes::setup(call, &checking(&scenario, &with_all_losses(&setup)?), &kafka)?;
     }
     let compiled = classes::prepare(call, &kafka)?;
     let mut plan = plan(call, args, &setup, &expected);
-    // A question about certain settings, faults or properties is not answered by other clusters.
-    plan.draws_clusters = args.scenario.is_none()
-        && call.settings.overrides.is_empty()
-        && !watches_all
-        && scenario == built_in(FOR_KAFKA_CLASSES)?;
+    plan.draws_clusters = draws_clusters;
     let jobs = call.settings.jobs().min(JOBS_MAX);
     let is_short = match args.budget {
         Some(budget) => budget.as_secs() <= SHORT_SECONDS,
@@ -154,15 +150,15 @@ fn scenario(call: &mut Call<'_>, args: &Explore, default: (&str, &str)) -> Resul
     Ok(scenario)
 }
 
-/// Returns the properties of a scenario, and those of the harms that its settings allow.
-fn all_harms(setup: &Setup) -> Result<Vec<&'static str>, CallError> {
+/// Returns the properties of a setup, and the one about the losses that the settings allow.
+fn with_all_losses(setup: &Setup) -> Result<Vec<&'static str>, CallError> {
     let open = Survey::new(Judge::of(setup.scenario()), 0).open_properties();
     if open.contains(&"no-sent-loss") {
-        let refusal = CallError::usage("--fail-on any cannot watch the records of acks=0 in real Kafka classes");
-        return Err(refusal.help("without --kafka, the model shows their loss"));
+        let refusal = CallError::usage("real Kafka classes cannot watch the records of acks=0");
+        return Err(refusal.help("without --kafka, the model shows their loss; --fail-on bug accepts it"));
     }
     let mut names = property_names(setup.built());
-    names.extend(open.into_iter().filter(|name| *name != READ_LOSS));
+    names.extend(open.into_iter().filter(|name| *name == no_acked_loss::ABOUT.name));
     Ok(names)
 }
 
@@ -185,7 +181,7 @@ fn plan(call: &Call<'_>, args: &Explore, setup: &Setup, expected: &Expected) -> 
         stored: Corpus::stored().ways_for(setup),
         keeps_going: args.keep_going,
         skips_shrinking: args.no_shrink,
-        is_gate: expected.threshold.is_some(),
+        is_gate: expected.depends_on_cause(),
         ends_at_any: expected.claim == Claim::SomeViolation,
         ..Plan::default()
     };

@@ -3,14 +3,12 @@
 use scenarios::diagnosis::answer::Exit;
 use scenarios::diagnosis::answer::text::{Line, under};
 use scenarios::diagnosis::answer::{self, Answer, Expected, Extent, Verdict, phrases};
-use scenarios::diagnosis::case::property_names;
 use serde_json::{Value, json};
 use sim_classes::finding::{Control, Finding};
 use sim_classes::search::Outcome;
 use sim_classes::setup::Setup;
 use sim_classes::steps::ask_model;
 use sim_core::words::{counted, grouped};
-use sim_formats::build::uncounted_losses;
 use sim_formats::scenario::schema::{FailOn, Scenario};
 use sim_text::input::quote::quoted;
 
@@ -30,7 +28,7 @@ pub struct ClassesReport<'r> {
     pub outcome: &'r Outcome,
     pub results: &'r Results,
     pub expected: &'r Expected,
-    /// The scenario without the properties that the threshold has added.
+    /// The scenario without the properties that the search has added.
     pub scenario: &'r Scenario,
     pub answer: Answer,
     pub is_timed: bool,
@@ -38,7 +36,7 @@ pub struct ClassesReport<'r> {
 
 impl ClassesReport<'_> {
     pub fn exit(&self) -> Exit {
-        self.expected.exit(&self.answer)
+        self.answer.exit()
     }
 
     pub fn has_endless_step(&self) -> bool {
@@ -61,8 +59,6 @@ impl ClassesReport<'_> {
     fn gaps(&self) -> Vec<Gap> {
         let mut gaps = gaps::of_search(self.scenario, self.setup, self.outcome);
         gaps.extend(self.findings().filter_map(gaps::of_finding));
-        let watches_reads = property_names(self.setup.built()).contains(&"reads-stable");
-        gaps.extend((watches_reads && self.expected.fail_on() == Some(FailOn::Any)).then(gaps::of_reads));
         gaps
     }
 
@@ -102,7 +98,13 @@ impl ClassesReport<'_> {
         let settings = phrases::settings(&answer.scenario).join(", ");
         let classes = format!("real classes of Kafka {}{switches}, {settings}", self.version);
         let mut lines = answer.lines_about(classes, Vec::from_iter(answer.new_bugs_line()));
-        lines.retain(|line| !matches!(line, Line::Whole("replay", _)));
+        // The row `gate` has a more exact reason for passing.
+        let is_gate = self.expected.fail_on == FailOn::New && self.exit() == Exit::Expected;
+        lines.retain(|line| match line {
+            Line::Whole("replay", _) => false,
+            Line::Prose("exit code", _) => !is_gate,
+            _ => true,
+        });
         let cluster = lines
             .iter()
             .position(|line| matches!(line, Line::Prose("cluster", _)))
@@ -117,11 +119,8 @@ impl ClassesReport<'_> {
             .filter(|gap| !has_new || ["fix", "guess", "unshrunk"].contains(&gap.kind));
         lines.extend(under("however", gaps::in_lines(gaps), Line::Prose));
         if !has_new && answer.watched.is_empty() && !answer.outcomes.iter().any(answer::Outcome::is_loss) {
-            let text = "losses and duplicates that the settings allow: --fail-on any watches them";
+            let text = "losses and duplicates that the settings allow: name their properties with --property";
             lines.push(Line::Prose("unchecked", text.to_owned()));
-        }
-        if let Some(threshold) = &self.expected.threshold {
-            lines.extend(threshold.line(&answer));
         }
         lines.extend(head.into_iter().flat_map(|head| self.closing_lines(head)));
         lines
@@ -145,7 +144,7 @@ impl ClassesReport<'_> {
         }
         let last_run = |file| Line::Whole("last run", format!("{file}, which another JVM has taken to its end"));
         lines.extend(self.results.last_steps.iter().map(last_run));
-        if self.expected.fail_on() == Some(FailOn::New) && head.is_some() && self.exit() == Exit::Expected {
+        if self.expected.fail_on == FailOn::New && head.is_some() && self.exit() == Exit::Expected {
             lines.push(Line::Prose(
                 "gate",
                 "passed: each finding is allowed, known, or also in the release".to_owned(),
@@ -203,7 +202,7 @@ impl ClassesReport<'_> {
 }
 
 impl Report for ClassesReport<'_> {
-    const SCHEMA: &'static str = "sim.explore/1";
+    const SCHEMA: &'static str = "sim.explore/2";
 
     fn verdict(&self) -> Option<Verdict> {
         Some(self.answer.verdict())
@@ -227,7 +226,7 @@ impl Report for ClassesReport<'_> {
         }
     }
 
-    /// # JSON: sim.explore/1
+    /// # JSON: sim.explore/2
     ///
     /// With `--kafka`, there is one result. The `trace` of a violation is a steps file, and `run` is the number of the run that has
     /// found it. Its `switches` are `fix:NAME` for each known bug that had to be fixed. A gap can have the kind `exception`, `guess`,
@@ -243,8 +242,8 @@ impl Report for ClassesReport<'_> {
     /// - `digest`: A hash of all events of all runs. It does not depend on `--jobs`.
     ///
     /// As for the model, the answer has `scenario`, `results`, `runs`, `events` and `timing` with its `milliseconds`. The result has
-    /// `rule_set`, `answer`, `verdict`, `expected`, `seed`, `property`, `steps`, `steps_before`, `trace`, `token`, `known`, `violations`,
-    /// `hollow`, `not_applicable`, `not_counted`, `outcomes`, and `gaps` with `kind`, `name` and `text`.
+    /// `rule_set`, `answer`, `expected`, `seed`, `property`, `steps`, `steps_before`, `trace`, `known`, `violations`,
+    /// `hollow`, `not_applicable`, `outcomes`, and `gaps` with `kind`, `name` and `text`.
     fn json(&self) -> Value {
         let first = self.violations().next();
         let exceptions = self
@@ -259,38 +258,21 @@ impl Report for ClassesReport<'_> {
         let result = json!({
             "rule_set": self.setup.scenario().preset,
             "answer": self.answer.verdict().to_string(),
-            "verdict": match (first, hollow) {
-                (Some(_), _) => "violated",
-                (None, _) if self.setup.built().checks_nothing() => "not-applicable",
-                (None, Some(_)) => "inconclusive",
-                (None, None) if self.findings().next().is_some() => "inconclusive",
-                (None, None) => "none-found",
-            },
             "expected": self.exit() == Exit::Expected,
             "seed": first.map(|_| self.args.seed),
             "property": first.map(|saved| saved.finding.violation.property),
             "steps": first.map(|saved| saved.finding.history.actions.len()),
             "steps_before": first.map(|saved| saved.finding.steps_before),
             "trace": first.and_then(|saved| saved.file.as_deref()),
-            "token": null,
             "known": first.and_then(|saved| saved.finding.known),
             "violations": each(self.violations(), |saved| self.violation(saved)),
             "exceptions": each(exceptions, |saved| self.violation(saved)),
             "hollow": hollow,
             "gaps": each(self.gaps(), |gap| json!({ "kind": gap.kind, "name": gap.name, "text": gap.text })),
             "not_applicable": self.setup.built().not_applicable,
-            "not_counted": uncounted_losses(self.setup.scenario()).filter(|_| first.is_none()),
             "outcomes": outcomes::json(&self.answer.outcomes),
         });
-        let optional = [
-            "known",
-            "violations",
-            "exceptions",
-            "hollow",
-            "gaps",
-            "not_applicable",
-            "not_counted",
-        ];
+        let optional = ["known", "violations", "exceptions", "hollow", "gaps", "not_applicable"];
         let json = json!({
             "scenario": self.setup.scenario().name,
             "kafka": self.version,

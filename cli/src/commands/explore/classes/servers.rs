@@ -146,7 +146,7 @@ fn report(
         }
         None => {
             let (answer, unchecked) = criteria.answer_of_clean_search(setup, runs);
-            ServersReport::of_clean_search(runs, unchecked, &ended(answer), &criteria)
+            ServersReport::of_clean_search(runs, unchecked, &ended(answer))
         }
     };
     for (outcome, run) in found

@@ -5,7 +5,6 @@ use sim_core::words::counted;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::input::wrap;
 
-use super::coverage::IN_SYNC;
 use super::{COLUMNS_MAX, Line, STORY_LINES_MAX, replay_line, under};
 use crate::diagnosis::answer::{Answer, Cause, Extent, Outcome, Verdict, phrases};
 
@@ -101,10 +100,10 @@ impl Comparison<'_> {
             let sentence = format!("faults can {} in {count} of these {all} cases", worst.effect());
             return Line::Verdict(worst.verdict().plain(), sentence);
         }
-        if self
-            .answers()
-            .any(|answer| matches!(answer.extent, Extent::Inconclusive(..)))
-        {
+        if self.answers().any(|answer| answer.verdict() == Verdict::NotAsExpected) {
+            return Line::Verdict(Verdict::NotAsExpected, "the expected damage cannot happen".to_owned());
+        }
+        if self.answers().any(|answer| answer.verdict() == Verdict::Inconclusive) {
             return Line::Verdict(
                 Verdict::Inconclusive,
                 "not every search has reached a result".to_owned(),
@@ -113,12 +112,7 @@ impl Comparison<'_> {
         // The table with a story is that of the first command, for which scripts expect `none found`.
         let is_proved = !self.has_story && self.answers().all(|answer| answer.verdict() == Verdict::Holds);
         let verdict = if is_proved { Verdict::Holds } else { Verdict::NoneFound };
-        let has_condition = self.answers().any(Answer::has_loss_with_lag);
-        let condition = if has_condition { IN_SYNC } else { "" };
-        Line::Verdict(
-            verdict,
-            format!("{} in these {all} cases{condition}", self.rows[0].1.claim()),
-        )
+        Line::Verdict(verdict, format!("{} in these {all} cases", self.rows[0].1.claim()))
     }
 
     fn has_one_budget(&self) -> bool {
@@ -155,14 +149,18 @@ impl Comparison<'_> {
         let mut rows = vec![[self.heading, "result", faults, "cause"].map(str::to_owned)];
         for (title, answer) in &self.rows {
             let [needs, cause] = match answer.head() {
-                Some(head) => [
-                    phrases::needs(&head.faults, head.is_narrow()),
-                    head.short_cause_with_fix(),
-                ],
+                Some(head) => [head.needs(), head.short_cause_with_fix()],
                 None if self.has_one_budget() => Default::default(),
                 None => [phrases::needs(&answer.scenario.faults, true), String::new()],
             };
-            rows.push([(*title).to_owned(), answer.verdict().word(), needs, cause]);
+            let has_only_delay = answer.head().is_some_and(|head| head.relief.is_some())
+                && !answer.outcomes.iter().any(Outcome::is_loss);
+            let result = if has_only_delay {
+                format!("{}, no loss found", answer.verdict().word())
+            } else {
+                answer.verdict().word()
+            };
+            rows.push([(*title).to_owned(), result, needs, cause]);
         }
         for column in [2, 3] {
             if rows[1..].iter().all(|row| row[column].is_empty()) {
@@ -214,6 +212,9 @@ fn limits_of(answer: &Answer) -> Vec<String> {
     let mut limits = Vec::from_iter(answer.stand_ins.clone());
     if let Extent::Inconclusive(_, why) = &answer.extent {
         limits.push(why.clone());
+    }
+    if let (Some(claim), None) = (answer.missing(), answer.head()) {
+        limits.push(format!("{claim} was expected, but not found"));
     }
     if !answer.outcomes.iter().any(Outcome::is_loss) {
         limits.extend(answer.without_effect());

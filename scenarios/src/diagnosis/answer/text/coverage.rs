@@ -7,13 +7,9 @@ use sim_core::words::{counted, grouped, labelled_list, plural, prose_list};
 
 use super::Line;
 use crate::diagnosis::answer::{Answer, Cause, Extent, Origin, Outcome, SearchStage, phrases};
-use crate::diagnosis::assumptions::Assumption;
 use crate::diagnosis::gaps::Gap;
 use crate::diagnosis::known::bug_name;
 use crate::diagnosis::small::fault_count;
-
-/// Limits a verdict if lagging followers would lose a record.
-pub(super) const IN_SYNC: &str = " while all followers are in sync";
 
 impl Answer {
     pub(super) fn asks_about_losses(&self) -> bool {
@@ -109,17 +105,16 @@ impl Answer {
             counted(self.records(), "record")
         };
         let faults = fault_count(&happened);
-        let condition = if self.has_loss_with_lag() { IN_SYNC } else { "" };
         match &self.extent {
             Extent::AllStates(_) if self.asks_about_losses() && faults > 0 => format!(
-                "{} {} no acknowledged record{condition}, in any order of events with {records}",
+                "{} {} no acknowledged record, in any order of events with {records}",
                 phrases::spent(&happened),
                 plural(faults, "loses", "lose")
             ),
             Extent::AllStates(_) if self.records() == 0 => format!("with {budget}, {claim}, in any order of events"),
             Extent::AllStates(_) => format!("with {budget}, {claim}, in any order of events with {records}"),
             Extent::Sample(_) if self.asks_about_losses() => {
-                format!("no acknowledged record was lost with {budget}{condition}")
+                format!("no acknowledged record was lost with {budget}")
             }
             Extent::Sample(_) => format!("with {budget}, {claim}"),
             Extent::FirstViolation => unreachable!("a violation has an outcome"),
@@ -129,9 +124,8 @@ impl Answer {
 
     /// Returns the assumptions, and on request the flags that drop them.
     pub(super) fn assumed(&self, has_flags: bool) -> Option<String> {
-        let mut assumptions = self.assumptions.clone();
-        // The row `however` has already said more about lag, and `sim check` says in its row `unchecked` that it leaves out other faults.
-        assumptions.retain(|assumption| *assumption != Assumption::FollowersKeepUp || !self.has_loss_with_lag());
+        let assumptions = &self.assumptions;
+        // `sim check` says in its row `unchecked` that it leaves out other faults.
         if assumptions.is_empty() || self.origin == Origin::Check {
             return None;
         }
@@ -146,18 +140,10 @@ impl Answer {
         Some(sentences.join(". "))
     }
 
-    pub(super) fn has_loss_with_lag(&self) -> bool {
-        self.gaps.iter().any(|gap| matches!(gap, Gap::LossWithLag(_)))
-    }
-
     /// Says how to get more evidence than a random search gives. A check of many faults or of failing controllers hardly ever ends.
     fn stronger_search(&self) -> &'static str {
         if phrases::quorum(&self.scenario).is_some() || fault_count(&self.scenario.faults) > 2 {
             return "`--budget 10min` searches longer";
-        }
-        // Without a name, `sim check` would take a smaller cluster than `sim explore` does.
-        if self.scenario.name == "tour" {
-            return "try `sim check tour` with these flags";
         }
         "try `sim check` in place of `explore`"
     }
@@ -182,10 +168,7 @@ impl Answer {
             // Nothing else can undo a loss that was found.
             _ => !has_loss,
         };
-        let mut gaps = Vec::from_iter(self.gaps.iter().filter(matters));
-        // A loss that is certain comes before those that are only possible.
-        gaps.sort_by_key(|gap| !matches!(gap, Gap::LossWithLag(_)));
-        let mut warnings = Vec::from_iter(gaps.into_iter().map(Gap::to_string));
+        let mut warnings = Vec::from_iter(self.gaps.iter().filter(matters).map(Gap::to_string));
         // Such a bug would fail a test that an allowed loss passes.
         let is_allowed = self
             .outcomes
@@ -219,11 +202,14 @@ impl Answer {
         };
         let text = match (&self.extent, head) {
             (Extent::AllStates(states), None) => format!("all {}: none found", counted(*states, "state")),
-            (Extent::AllStates(states), Some(_)) if self.origin == Origin::Check && self.violated.is_none() => {
+            (Extent::AllStates(states), Some(head)) if self.origin == Origin::Check && head.needs_lag => {
                 format!(
-                    "all {} states. Each checked property HOLDS, because Kafka allows this",
+                    "all {} states in which the followers keep up, which lose nothing, and some runs in which they lag",
                     grouped(states)
                 )
+            }
+            (Extent::AllStates(states), Some(_)) if self.origin == Origin::Check && self.violated.is_none() => {
+                format!("all {} states", grouped(states))
             }
             (Extent::Inconclusive(_, why), Some(_)) => format!("INCONCLUSIVE for anything else: {why}"),
             (Extent::Sample(_), None) if self.origin == Origin::Explore && self.scenario.script.is_empty() => {

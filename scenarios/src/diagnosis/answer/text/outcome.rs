@@ -39,9 +39,23 @@ impl Outcome {
         })
     }
 
-    /// Returns the condition of a narrow race. A single late message is not worth a mention, because one is nearly always in flight.
+    /// Returns the condition of the loss. A single late message is not worth a mention, because one is nearly always in flight.
     fn timing(&self) -> &'static str {
-        if self.is_narrow() { " if messages are late" } else { "" }
+        match (self.needs_lag, self.is_narrow()) {
+            (true, true) => " if the followers lag and messages are late",
+            (true, false) => " if the followers lag",
+            (false, true) => " if messages are late",
+            (false, false) => "",
+        }
+    }
+
+    /// Returns what has to go wrong, for a table: `1 power loss and lagging followers`.
+    pub(super) fn needs(&self) -> String {
+        let faults = phrases::needs(&self.faults_beside_lag(), self.is_narrow());
+        if self.needs_lag {
+            return format!("{faults} and lagging followers");
+        }
+        faults
     }
 
     /// Lists the messages and timers that its run needs to be late.
@@ -60,8 +74,8 @@ impl Outcome {
         let has_prelude = self.case.as_ref().is_some_and(|case| case.scenario.prelude.is_some());
         let subject = match self.further_crashes {
             0 if self.case.is_none() && self.fault_count() == 0 => "a run can".to_owned(),
-            0 if has_prelude => format!("after these steps, {} can", phrases::spent(&self.faults)),
-            0 => format!("{} can", phrases::spent(&self.faults)),
+            0 if has_prelude => format!("after these steps, {} can", phrases::spent(&self.faults_beside_lag())),
+            0 => format!("{} can", phrases::spent(&self.faults_beside_lag())),
             further => {
                 let mut within_budget = self.faults.clone();
                 within_budget.kill -= further;

@@ -22,6 +22,10 @@ impl Answer {
                     race.short_cause()
                 )
             }
+            Some(remaining) if remaining.needs_lag && !head.needs_lag => format!(
+                "{subject} this {harm}, but not another if the followers lag{}",
+                remaining.cause_clause()
+            ),
             Some(remaining) if remaining.faults == head.faults => {
                 format!(
                     "That removes this cause, but the same faults have another ({})",
@@ -30,7 +34,7 @@ impl Answer {
             }
             Some(remaining) => format!(
                 "{subject} this {harm}, but not another with {}{}",
-                phrases::needs(&remaining.faults, false),
+                phrases::needs(&remaining.faults_beside_lag(), false),
                 remaining.cause_clause()
             ),
             None if remedy.has_several_steps && !remedy.is_exhaustive => {

@@ -18,7 +18,6 @@ impl Answer {
         let mut sentences: Vec<String> = self.unused_faults().map(never).collect();
 
         if self.lacks_producer() {
-            sentences.push("The scenario has NO PRODUCER, so it has no record to lose.".to_owned());
             sentences.extend(phrases::how_to_add_producer(&self.scenario));
         }
         if phrases::predates_minimum(&self.scenario) {
@@ -141,9 +140,6 @@ impl Answer {
             _ => None,
         };
         let warnings: BTreeSet<&str> = self.gaps.iter().filter_map(warning).collect();
-        let of_lag = self
-            .has_loss_with_lag()
-            .then_some("If the followers lag, these faults DO LOSE a record.");
-        of_lag.into_iter().chain(warnings).map(str::to_owned).collect()
+        warnings.into_iter().map(str::to_owned).collect()
     }
 }

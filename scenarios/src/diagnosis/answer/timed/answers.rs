@@ -1,41 +1,72 @@
 //! Makes an answer of the outcomes of a single run.
 
+use checker::properties::Harm;
 use models::config::TimeModel;
-use sim_cluster::Ended;
 use sim_cluster::play::{Played, Until};
+use sim_cluster::{Cluster, Ended};
 use sim_formats::scenario::schema::Scenario;
+use sim_tools::coverage::Gap;
 
+use super::Run;
 use super::text::cut_short;
-use crate::diagnosis::answer::{Answer, Doubt, Extent, Origin, Outcome, Violation};
+use crate::diagnosis::answer::{Answer, Doubt, Expected, Extent, Origin, Outcome};
 
-/// Returns the answer for the play of a script.
+/// Returns the answer for the play of a script, with the expectation of its scenario.
 pub fn answer(played: &Played, until: Until, outcomes: Vec<Outcome>) -> Answer {
+    let origin = if until == Until::Quiet {
+        Origin::Run
+    } else {
+        Origin::PartOfRun
+    };
     let incomplete = |why: &str| Extent::Inconclusive(Doubt::Incomplete, why.to_owned());
     let extent = match cut_short(played) {
-        _ if played.ended == Ended::Restless => incomplete("the cluster does not settle"),
+        _ if origin == Origin::Run && played.ended == Ended::Restless => incomplete("the cluster does not settle"),
         Some(why) => Extent::Inconclusive(Doubt::Unfinished, why),
-        None if played.built.checks_nothing() => incomplete("no property was checked"),
+        None if origin == Origin::Run && played.built.checks_nothing() => incomplete("no property was checked"),
         None => one_run(),
     };
-    let violation = played.violation.as_ref().map(|violation| Violation {
-        property: violation.property.to_owned(),
-        bug: None,
-    });
-    let mut answer = Answer {
-        origin: if until == Until::Quiet {
-            Origin::Run
-        } else {
-            Origin::PartOfRun
-        },
-        violated: violation.as_ref().map(|violation| violation.property.clone()),
-        violations: Vec::from_iter(violation),
+    let violated = played.violation.as_ref().map(|violation| violation.property.to_owned());
+    let answer = Answer {
+        origin,
+        expected: Expected::of(&played.scenario, None, None),
+        violations: Vec::from_iter(violated.clone()),
+        violated,
         ..Answer::new(&played.scenario, outcomes, extent)
     };
 
-    let scenario = &played.scenario;
+    without_false_all_clear(answer, &played.gaps)
+}
+
+/// Returns the answer for a cluster on which commands have run. They may leave brokers down, so an outage at their end is no damage.
+pub fn answer_of_commands(cluster: &Cluster<'_>) -> Answer {
+    let violated = cluster
+        .violations()
+        .first()
+        .map(|(_, violation)| violation.property.to_owned());
+    let mut outcomes = Vec::new();
+    if violated.is_some() || !cluster.losses().is_empty() {
+        outcomes = Run::of_cluster(cluster).outcomes(None);
+        outcomes.retain(|outcome| outcome.harm != Harm::Stuck || violated.as_ref() == Some(&outcome.property));
+    }
+    let answer = Answer {
+        origin: Origin::Run,
+        violations: Vec::from_iter(violated.clone()),
+        violated,
+        ..Answer::new(cluster.scenario(), outcomes, one_run())
+    };
+    without_false_all_clear(answer, cluster.gaps())
+}
+
+/// Makes a run without damage inconclusive if its scenario or its commands have a setting that the model lacks.
+fn without_false_all_clear<'g>(mut answer: Answer, of_commands: impl IntoIterator<Item = &'g Gap>) -> Answer {
     let mut gaps = answer.unmodelled_settings(TimeModel::Clock);
-    let is_met = |condition| scenario.meets(condition, TimeModel::Clock);
-    gaps.extend(played.gaps.iter().filter(|gap| gap.is_within_reach(is_met)).cloned());
+    let is_met = |condition| answer.scenario.meets(condition, TimeModel::Clock);
+    gaps.extend(
+        of_commands
+            .into_iter()
+            .filter(|gap| gap.is_within_reach(is_met))
+            .cloned(),
+    );
     answer.withdraw_all_clear(gaps);
     answer
 }

@@ -6,8 +6,8 @@ use sim_core::words::counted;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::numbers::seconds;
 
-use crate::diagnosis::answer::text::Line;
-use crate::diagnosis::answer::{Outcome, Verdict, phrases};
+use crate::diagnosis::answer::text::{Line, under};
+use crate::diagnosis::answer::{Answer, Extent, Outcome, Verdict, phrases};
 
 /// Returns the line `verdict`, and a line for each further outcome.
 pub fn events(outcomes: &[Outcome]) -> Vec<Line> {
@@ -17,6 +17,25 @@ pub fn events(outcomes: &[Outcome]) -> Vec<Line> {
         _ => Line::Prose("", outcome.event()),
     };
     outcomes.iter().enumerate().map(line).collect()
+}
+
+/// Returns the verdict of a run unless nothing is wrong, a line for each further outcome, and the reason for a surprising exit code.
+pub fn summary(answer: &Answer) -> Vec<Line> {
+    let head = answer.head();
+    let sentence = match (head, &answer.extent) {
+        (Some(head), _) => Some(head.happening()),
+        (None, Extent::Inconclusive(_, why)) => Some(answer.with_missing_damage(why.clone())),
+        (None, _) => answer
+            .missing()
+            .map(|_| answer.with_missing_damage("this seed shows none".to_owned())),
+    };
+    let is_further = |outcome: &&Outcome| head.is_none_or(|head| !std::ptr::eq(head, *outcome));
+    let further = answer.outcomes.iter().filter(is_further).map(Outcome::event);
+
+    let mut lines = Vec::from_iter(sentence.map(|sentence| Line::Verdict(answer.verdict(), sentence)));
+    lines.extend(under("also", further, Line::Prose));
+    lines.extend(answer.exit_line());
+    lines
 }
 
 /// Returns the first lines of the answer: the outcomes and the cluster.

@@ -1,20 +1,9 @@
-//! The exit code of a search for which a user cannot state an expectation, such as that of a specification.
+//! How a search has ended, for the commands that have no [`Answer`](super::Answer), such as the search of a specification.
 
 use sim_search::System;
 use sim_search::engine::SearchVerdict;
 
-use super::Exit;
-
-/// What such a search is for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SearchGoal {
-    /// It passes if it has seen all states without a violation, as `sim check` does.
-    Proof,
-    /// It passes if it has done its work without a violation or a difference, as `sim explore` does.
-    NoFinding,
-    /// It passes as soon as it has a violation.
-    Counterexample,
-}
+use super::{Exit, Verdict};
 
 /// How a search has ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,21 +14,13 @@ pub enum SearchEnd {
     Incomplete,
 }
 
-impl SearchGoal {
-    pub fn exit(self, ending: SearchEnd, is_interrupted: bool) -> Exit {
-        let exit = match (self, ending) {
-            (Self::Counterexample, SearchEnd::Finding) => Exit::Expected,
-            (Self::Counterexample, SearchEnd::Complete) | (_, SearchEnd::Incomplete) => Exit::Inconclusive,
-            (Self::Proof | Self::NoFinding, SearchEnd::Finding) => Exit::Unexpected,
-            (Self::Proof | Self::NoFinding, SearchEnd::Complete) => Exit::Expected,
-        };
-        // A proof or a counterexample stands, whenever the interruption came.
-        let is_decided = self != Self::NoFinding && exit != Exit::Inconclusive;
-        exit.unless_interrupted(is_interrupted && !is_decided)
-    }
-}
-
 impl SearchEnd {
+    /// Returns the exit code of its verdict. A proof or a counterexample stands, whenever the interruption came.
+    pub fn exit(self, is_interrupted: bool) -> Exit {
+        let exit = Verdict::of_proof(self).exit();
+        exit.unless_interrupted(is_interrupted && self == Self::Incomplete)
+    }
+
     /// Returns the ending of a search without a finding.
     pub fn complete_if(is_complete: bool) -> Self {
         if is_complete { Self::Complete } else { Self::Incomplete }
