@@ -17,6 +17,7 @@ mod contrast;
 mod crate_layers;
 mod damaged_files;
 mod damaged_logs;
+mod default_answers;
 mod deployment;
 mod disk_losses;
 mod documented_commands;

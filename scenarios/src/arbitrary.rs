@@ -32,6 +32,8 @@ use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::schema::{Acks, Bounds, Client, Control, Faults, NEWEST_PRESET, Scenario, Topic};
 use sim_tools::ids::{NodeId, PartitionIndex};
 
+use crate::testing::seeds::GENERATED;
+
 /// The topic of every scenario.
 const TOPIC: &str = "t";
 /// The controller of every scenario.
@@ -121,7 +123,7 @@ pub fn scenarios(size: Size) -> impl Strategy<Value = Scenario> {
             steps: Some(STEPS_MAX),
             ..Bounds::default()
         },
-        ..Scenario::new("arbitrary", control(preset), 1..=brokers)
+        ..Scenario::new(GENERATED, control(preset), 1..=brokers)
     })
 }
 

@@ -23,7 +23,7 @@ const USES: [(&str, &[&str], &str); 4] = [
     (
         "Keep it as a test",
         &["export", "test"],
-        "explore --release 4.4 --faults crash=1 --fail-on any",
+        "explore --release 4.4 --faults crash=1",
     ),
     ("Reproduce a bug", &["replay", "explain", "run"], "replay kip-101"),
     ("Learn", &["serve", "lab"], "help what is a leader epoch for"),

@@ -34,6 +34,7 @@ pub(super) fn ask<D>(question: &Question, host: &dyn Host, search: SearchOf<D>) 
     if is_about_release {
         answer.withdraw_for_open_bugs();
     }
+    answer.withdraw_for_returning_record();
     if was_all_clear && !answer.is_all_clear() {
         findings.exit = answer.exit();
     }

@@ -30,7 +30,8 @@ use subject::package;
 
 /// Searches a scenario as `sim explore --runs` does, and fails wherever that command would not exit with 0.
 ///
-/// The default stages run once, and then a single run for each seed. A script runs once for each seed, with the virtual clock.
+/// The default stages run once, and then a single run for each seed. A script runs once for each seed, with the virtual clock, and
+/// a scenario that proptest has generated gets only the single runs.
 ///
 /// # Panics
 /// If the test fails. The message is the answer of `sim explore`, with the seed and the command that shows the shrunk trace.

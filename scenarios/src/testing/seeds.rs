@@ -11,11 +11,14 @@ use sim_formats::scenario::schema::{Faults, Scenario, Start};
 use sim_formats::trace::{Run, TraceFile};
 
 use super::{ScenarioErrors, Subject};
-use crate::ask::{self, Explored, Question, ViolatingRun};
+use crate::ask::{self, Explored, Question, Strategy, ViolatingRun};
 use crate::diagnosis::answer::text::Line;
 use crate::diagnosis::answer::{Answer, Claim, Exit, Expected, Extent, Outcome, timed};
 use crate::diagnosis::case::{Case, checking};
 use crate::diagnosis::catalogue::expected_bug;
+
+/// The name of the scenarios that proptest generates. A test tries many of them, so each gets only its seeds, and no stages.
+pub(crate) const GENERATED: &str = "arbitrary";
 
 /// Seeds that did not meet the expectation.
 #[derive(Clone, Debug)]
@@ -97,6 +100,9 @@ fn search(
     };
     let mut question = Question::expecting(scenario, expected.clone());
     question.first_seed = seeds.start;
+    if question.scenario.name == GENERATED {
+        question.sampling.strategy = Strategy::SingleRuns;
+    }
     question.add_single_runs(seeds.end.saturating_sub(seeds.start));
     let findings = ask::explore(&question, &())?;
     if findings.exit == Exit::Expected {

@@ -93,7 +93,7 @@ fn an_expected_violation_passes_and_one_that_does_not_come_fails() {
     assert!(!out.exists(), "nothing is kept of what was expected");
 }
 
-crate::sim_test!(the_macro_takes_a_threshold: "acks-one", seeds = 0..16, fail_on = bug);
+crate::sim_test!(the_macro_takes_a_threshold: "smallest", seeds = 0..16, fail_on = bug);
 
 #[test]
 fn a_threshold_decides_by_the_cause() {

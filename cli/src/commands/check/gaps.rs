@@ -3,7 +3,6 @@
 use checker::properties::no_acked_loss;
 use models::config::TimeModel;
 use models::terms::faults::Fault;
-use scenarios::ask::AcceptedLoss;
 use scenarios::diagnosis::answer::Outcome;
 use scenarios::diagnosis::answer::text::Line;
 use sim_formats::build::left_out;
@@ -41,9 +40,6 @@ pub fn lines(searched: &CheckReport<'_>) -> Vec<Line> {
             "the other outcomes, which this scenario does not ask about"
         };
         add("unchecked", &format!("other faults, and {others}"));
-        if matches!(outcome.accepted_loss, AcceptedLoss::Undecided) {
-            add("", "losses that the settings allow: `--property no-acked-loss`");
-        }
     }
     lines
 }

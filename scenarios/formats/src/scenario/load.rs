@@ -120,7 +120,8 @@ fn load_text(file: &str, decoded: &str, names: &Names<'_>) -> Result<Loaded, Vec
             release.clone_into(&mut scenario.preset);
         }
         resolve_release(scenario, names);
-        let names_timeouts = ["timeout", "expiry"].map(|field| outline.find(text, &Path::field("faults").child(field)));
+        let names_timeouts =
+            ["timeout", "expiry"].map(|field| outline.find_key(text, &Path::field("faults").child(field)));
         scenario.followers_keep_up |= scenario.faults.expiry == 0 && names_timeouts.iter().any(Option::is_some);
         let mut findings = validate(scenario, names, &parsed.gaps);
         findings.extend(control_characters(scenario));

@@ -7,6 +7,7 @@ use checker::explore::Found;
 use checker::properties::{Harm, no_acked_loss};
 use models::Kafka;
 use sim_core::Registered;
+use sim_formats::scenario::schema::{Acks, Client, FailOn};
 
 use super::monitor::Monitor;
 use super::{AcceptedLoss, Checked};
@@ -159,6 +160,10 @@ impl<'s> ShortSearches<'s> {
         if self.may_search {
             self.survey.minimise_faults();
         }
+        if is_proved && self.lacks_allowed_losses(checked) {
+            let why = "no property is violated, but losses that the settings allow were not searched: add `--property no-acked-loss`";
+            extent = Extent::Inconclusive(Doubt::Incomplete, why.to_owned());
+        }
         let beside = if counterexample.is_none() {
             self.survey.selected_violations().next()
         } else {
@@ -203,6 +208,17 @@ impl<'s> ShortSearches<'s> {
             answer.is_loss_ruled_out = answer.violated.is_some() && self.survey.rules_out_losses();
         }
         answer
+    }
+
+    /// Whether a loss that violates no property would fail the question, and the search has not decided if there is one.
+    fn lacks_allowed_losses(&self, checked: &Checked) -> bool {
+        let question = self.search.question;
+        let mut writes = question.scenario.clients.iter().filter_map(Client::writes);
+        let is_possible = self.search.built.config.can_lose_data() || writes.any(|(acks, _)| acks != Acks::All);
+        let would_fail = question.expected.fail_on == FailOn::Any && self.survey.asks_about(Harm::Lost);
+        let is_undecided =
+            matches!(checked.outcome.accepted_loss, AcceptedLoss::Undecided) && self.survey.loss().is_none();
+        is_possible && would_fail && is_undecided
     }
 
     /// Returns the properties beside the selected ones that the search has decided.

@@ -41,6 +41,14 @@ impl Answer {
         }
     }
 
+    /// Makes an all-clear inconclusive if a leader has lacked a record for a while, because a fault at that moment might have lost it.
+    pub(crate) fn withdraw_for_returning_record(&mut self) {
+        if self.is_all_clear() && self.asks_about(Harm::Lost) && self.gaps.contains(&Gap::ReturningRecord) {
+            self.gaps.retain(|gap| *gap != Gap::ReturningRecord);
+            self.extent = Extent::Inconclusive(Doubt::Incomplete, Gap::ReturningRecord.to_string());
+        }
+    }
+
     /// Returns the settings and the switches of its scenario that the model does not follow, and that its question can reach.
     pub(crate) fn unmodelled_settings(&self, pace: TimeModel) -> Vec<coverage::Gap> {
         let mut gaps = Vec::from_iter(self.scenario.gaps_within_reach(pace));

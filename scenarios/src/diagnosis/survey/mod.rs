@@ -265,7 +265,7 @@ impl<'s> Survey<'s> {
         survey.counting_delays(self.counts_delays)
     }
 
-    fn asks_about(&self, harm: Harm) -> bool {
+    pub(crate) fn asks_about(&self, harm: Harm) -> bool {
         let named = &self.scenario().properties;
         named.is_empty() || self.also_asked.contains(&harm) || named.iter().any(|name| Harm::of(name) == harm)
     }

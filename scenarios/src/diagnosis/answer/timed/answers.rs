@@ -22,6 +22,9 @@ pub fn answer(played: &Played, until: Until, outcomes: Vec<Outcome>) -> Answer {
     let extent = match cut_short(played) {
         _ if origin == Origin::Run && played.ended == Ended::Restless => incomplete("the cluster does not settle"),
         Some(why) => Extent::Inconclusive(Doubt::Unfinished, why),
+        None if origin == Origin::Run && played.ended == Ended::Bound => {
+            incomplete("the run has reached its `bounds` before the cluster has settled")
+        }
         None if origin == Origin::Run && played.built.checks_nothing() => incomplete("no property was checked"),
         None => one_run(),
     };
