@@ -16,6 +16,7 @@ use crate::answers::search_report::progress_line;
 use crate::args::{OnOff, Spec};
 use crate::exit::{CallError, CommandResult, known};
 use crate::process::interrupt;
+use crate::process::memory::MemoryLimit;
 use crate::process::output::Output;
 use crate::process::progress::Progress;
 use crate::report::Report;
@@ -37,11 +38,16 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     let spec = specification(args)?;
     call.out.note(format_args!("counting {}", args.variant));
     let mut progress = Progress::new(call.settings.verbosity);
-    let report = run_spec_on(call.settings.jobs(), &spec, &mut |at| {
+    let mut memory = MemoryLimit::new(call.settings.memory());
+    let mut report = run_spec_on(call.settings.jobs(), &spec, &mut |at| {
         progress.tick(|seconds| progress_line(at, seconds));
+        memory.check()?;
         interrupt::flow()
     });
     drop(progress);
+    if memory.is_reached {
+        report.stopped = Some("the memory limit is reached (--max-mem)".to_owned());
+    }
     call.answer(&report, ending(&report).exit(interrupt::is_requested()))
 }
 
