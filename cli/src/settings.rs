@@ -64,7 +64,7 @@ settings! {
     format "format": "human" "output format: human, json, jsonl" word::<Format>;
     jobs "jobs": "auto" "number of threads; auto is one per core, and results do not depend on it" |text| auto_or(parse::jobs, text);
     lang "lang": "auto" "language of labs and lists: en, ko, auto" word::<Lang>;
-    max_mem "max-mem": "auto" "memory limit of a search; auto is 2GiB, or for check half of the machine's" |text| auto_or(parse::memory, text);
+    max_mem "max-mem": "auto" "memory limit; auto is 2GiB for a search, or for check half of the machine's" |text| auto_or(parse::memory, text);
     max_states "max-states": "1000000000" "maximum number of states of a search; if it is set, check uses the explicit engine" |text| parse::size(text).map(|_| ());
     max_tries "max-tries": "20000" "maximum number of candidates when shrinking" |text| parse::count(text).map(|_| ());
     out "out": "out" "folder for traces" |_| Ok(());

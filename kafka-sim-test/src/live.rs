@@ -96,7 +96,7 @@ where
             Ok(outcome) => self.fail_unless_allowed(script, &outcome, &recording),
             Err(why) => Err(not_played(why)),
         };
-        // The file is already gone after a failure of the property.
+        // A failure has kept its own copy.
         let _ = std::fs::remove_file(&recording);
         result
     }
@@ -149,10 +149,11 @@ fn outcomes_of_session(recording: &Path) -> Option<Vec<answer::Outcome>> {
     Some(timed::of_trace(&session.trace().ok()?))
 }
 
-/// Renames a session, so that the next script does not replace it.
+/// Copies a session, so that the next script does not replace it.
 fn keep_session(recording: &Path) -> Result<PathBuf, String> {
     let path = out_path("session")?;
-    std::fs::rename(recording, &path).map_err(|why| format!("cannot write {}: {why}", path.display()))?;
+    let session = std::fs::read(recording).map_err(|why| format!("cannot read {}: {why}", recording.display()))?;
+    sim_text::whole_file::write(&path, session, wire::Session::is_one).map_err(|why| why.to_string())?;
     Ok(path)
 }
 

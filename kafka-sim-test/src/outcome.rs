@@ -7,6 +7,7 @@ use checker::properties::Harm;
 use proptest::test_runner::{TestCaseError, TestCaseResult};
 use scenarios::diagnosis::answer::{self, timed};
 use sim_cluster::losses::Loss;
+use sim_text::whole_file::Created;
 
 use crate::player::Played;
 use crate::script::{Action, Moment, Script};
@@ -153,7 +154,10 @@ fn how_to_allow(causes: &[Cause]) -> Option<String> {
 /// Each failure of a test replaces the file. The last failure during shrinking is the smallest, so its file remains.
 pub(crate) fn out_path(extension: &str) -> Result<PathBuf, String> {
     let folder = PathBuf::from(std::env::var_os("CARGO_MANIFEST_DIR").unwrap_or_default()).join("out");
-    std::fs::create_dir_all(&folder).map_err(|why| format!("cannot create {}: {why}", folder.display()))?;
+    let mut created = Created::default();
+    created.folder(&folder).map_err(|why| why.to_string())?;
+    created.keep();
+
     let thread = std::thread::current();
     let test = thread.name().unwrap_or("script");
     let name = test.replace(|letter: char| !letter.is_alphanumeric() && letter != '_', "-");

@@ -9,6 +9,7 @@ use sim_cluster::play::{Options, Played, Until, play};
 use sim_formats::build::{Refusal, build};
 use sim_formats::scenario::schema::{Faults, Scenario, Start};
 use sim_formats::trace::{Run, TraceFile};
+use sim_text::whole_file;
 
 use super::{ScenarioErrors, Subject};
 use crate::ask::{self, Explored, Question, Strategy, ViolatingRun};
@@ -190,7 +191,7 @@ fn record(case: &Case, seed: u64) -> Result<TraceFile, Refusal> {
 fn failure(failing: &Outcome, answer: &Answer, seed: u64, trace: TraceFile, out: &Path) -> FailureReason {
     let scenario = &answer.scenario;
     let path = out.join(format!("{}-{}-{seed}.trace.ron", scenario.name, scenario.preset));
-    let kept = save(&trace, out, &path).map(|()| path);
+    let kept = save(&trace, &path).map(|()| path);
     let mut only = Answer::new(scenario, vec![failing.clone()], Extent::FirstViolation).expecting(&answer.expected);
     only.violations.push(failing.property.clone());
     if answer.head().is_some_and(|head| head.is_like(failing)) {
@@ -203,11 +204,8 @@ fn failure(failing: &Outcome, answer: &Answer, seed: u64, trace: TraceFile, out:
     }))
 }
 
-fn save(trace: &TraceFile, out: &Path, path: &Path) -> Result<(), String> {
-    std::fs::create_dir_all(out).map_err(|why| format!("cannot make the folder {}: {why}", out.display()))?;
-    trace
-        .save(path)
-        .map_err(|problem| problem.to_string().trim_end().to_owned())
+fn save(trace: &TraceFile, path: &Path) -> Result<(), String> {
+    whole_file::write_all(&[(path.to_owned(), trace.to_text())], TraceFile::is_one).map_err(|why| why.to_string())
 }
 
 /// Words an answer that has an outcome.
