@@ -15,9 +15,15 @@ const WATCH_INTERVAL: Duration = Duration::from_millis(5);
 /// Calls `end` on another thread as soon as the process exceeds a limit. Searches stop by themselves before that, with their results so
 /// far, so this is for all other work.
 pub fn watch(bytes: u64, end: impl FnOnce() + Send + 'static) {
+    // No process could keep a limit below the size of the program, so a search gets the room to say where it has stopped.
+    let bytes = if bytes <= PROGRAM_BYTES {
+        2 * PROGRAM_BYTES
+    } else {
+        bytes
+    };
     std::thread::spawn(move || {
         let mut memory = MemoryLimit::new(bytes);
-        while memory.resident() <= bytes.max(PROGRAM_BYTES) {
+        while memory.resident() <= bytes {
             std::thread::park_timeout(WATCH_INTERVAL);
         }
         end();

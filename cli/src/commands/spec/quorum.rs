@@ -6,7 +6,7 @@ use models::consensus::raft::rules::Rules;
 use models::consensus::{raft, zab};
 use models::rules::{NotASwitch, Switch};
 use scenarios::diagnosis::answer::SearchEnd;
-use sim_search::engine::BfsOptions;
+use sim_search::engine::{BfsOptions, SearchVerdict, Stopped};
 use sim_specs::quorum::{Granularity, QuorumModel, Reduced, Voters};
 use sim_text::input::spelling::did_you_mean;
 use sim_text::renamed::{current_name, released_name};
@@ -62,7 +62,7 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
         }
     }
     call.out.note(format_args!("searching {}", args.variant));
-    let memory = MemoryLimit::new(call.settings.memory());
+    let mut memory = MemoryLimit::new(call.settings.memory());
     let search = BfsOptions {
         threads: call.settings.jobs(),
         max_states: Some(bounds.max_states),
@@ -72,10 +72,16 @@ pub fn run(call: &mut Call<'_>, args: &Spec) -> CommandResult {
     let mut progress = Progress::new(call.settings.verbosity);
     let searched = subject.search(args.property.as_deref(), bounds.reduced, &search, &mut |come| {
         progress.tick(|seconds| progress_line(come, seconds));
+        memory.check()?;
         interrupt::flow()
     });
     drop(progress);
-    let searched = searched.map_err(|trouble| CallError::io(trouble.to_string()))?;
+    let mut searched = searched.map_err(|trouble| CallError::io(trouble.to_string()))?;
+    if let SearchVerdict::Inconclusive(stopped) = &mut searched.report.verdict
+        && memory.is_reached
+    {
+        *stopped = Stopped::MaxMemory;
+    }
     let exit = SearchEnd::from(&searched.report.verdict).exit(interrupt::is_requested());
     let report = QuorumReport {
         variant: &args.variant,
