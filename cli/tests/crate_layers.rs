@@ -73,7 +73,7 @@ fn a_crate_imports_nothing_from_a_later_layer() {
 fn the_exhaustive_search_knows_nothing_of_kafka() {
     let mut imported = crates();
     imported.retain(|folder| imports("checker/search", folder));
-    assert_eq!(imported, ["sim-core"]);
+    assert_eq!(imported, ["sim-core", "sim-core/text"]);
 }
 
 #[test]

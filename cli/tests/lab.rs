@@ -219,7 +219,7 @@ fn a_lab_of_your_own_is_played_and_checked() {
     assert_eq!(folder.line("lab check my-lab").code, 1);
     assert_eq!(folder.line("lab check my-lab --write").code, 0);
     let again = folder.line("lab new my-lab");
-    assert!(again.stderr.contains("cannot create my-lab"), "{}", again.stderr);
+    assert!(again.stderr.contains("my-lab: it is not empty"), "{}", again.stderr);
     folder.write("my-lab/lab.ron", "(number: 1, nmber: 2)");
     let wrong = folder.line("lab show my-lab");
     assert!(wrong.stderr.contains("nmber"), "{}", wrong.stderr);

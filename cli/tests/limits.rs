@@ -223,7 +223,8 @@ fn an_answer_without_a_reader_and_a_full_disk_are_errors() {
     assert_eq!(full.code, 4, "{}", full.stderr);
     assert_eq!(folder.files(), ["a.ron", "a.trace.ron"]);
     assert_eq!(folder.line("report a.trace.ron").code, 0);
-    let page = folder.read("a.html");
+    let page = folder.read("a.html") + "<!-- earlier -->";
+    folder.write("a.html", &page);
     assert_eq!(shell(&folder, report).code, 4);
     assert!(folder.read("a.html") == page, "the page stays as it was");
 }

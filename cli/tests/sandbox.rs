@@ -50,6 +50,7 @@ fn notes_save_only_new_files_in_the_output_folder() {
         first.stderr
     );
     assert!(folder.read("out/important.txt").starts_with("echo gone"));
+    folder.write("save.md", notes.replace("gone", "other"));
     let second = folder.line("run save.md");
     assert!(
         second.code == 4 && second.stderr.contains("already exists"),

@@ -103,7 +103,7 @@ fn written_tables_are_as_expected_and_replace_only_tables() {
         &format!("{run} --write-expected scenario.ron"),
         "",
         expect![[r#"
-            error[io]: scenario.ron already exists and is not a table
+            error[io]: scenario.ron is the input of this run
               = help: choose another name
             exit 4
         "#]],

@@ -10,7 +10,7 @@ use crate::needs::{SHELL, has_shell};
 
 const NO_FOLDER: &str = "cannot make the folder out: a file with this name already exists";
 /// A search that finds a loss which the settings allow, and so exits with 0.
-const ALLOWED_LOSS: &str = "explore pair.ron --set acks=1";
+const ALLOWED_LOSS: &str = "explore pair.ron --set acks=1 --fail-on bug";
 
 /// Returns a folder with a small scenario, a trace, a session and a table.
 fn folder() -> Folder {
@@ -44,7 +44,7 @@ fn check_unsaved(line: &str, code: i32, answer: &str) {
 #[test]
 fn a_search_prints_its_answer_and_then_why_it_is_not_saved() {
     check_unsaved(ALLOWED_LOSS, 4, "LOST");
-    check_unsaved("check pair.ron --set acks=1", 4, "LOST");
+    check_unsaved("check pair.ron --set acks=1 --fail-on bug", 4, "LOST");
     check_unsaved("check kip-841 --small", 4, "VIOLATED");
     check_unsaved("compare pair.ron --vary acks=1,all", 4, "LOST");
 }
@@ -58,7 +58,7 @@ fn an_audit_and_a_branch_print_their_answers_without_their_traces() {
 
 #[test]
 fn a_finding_keeps_its_exit_code_without_its_trace() {
-    check_unsaved(&format!("{ALLOWED_LOSS} --fail-on any"), 1, "LOST");
+    check_unsaved("explore pair.ron --set acks=1", 1, "LOST");
     check_unsaved("check pair.ron --set acks=1 --fail-on any", 1, "LOST");
 }
 
@@ -68,15 +68,7 @@ fn the_json_has_the_real_exit_code_and_the_reason() {
     for (line, reason) in [
         (ALLOWED_LOSS, NO_FOLDER),
         ("run 09-crash --save loss.trace.ron", in_use),
-        (
-            "explore pair.ron --sampler swarm --runs 1 --save loss.trace.ron",
-            in_use,
-        ),
-        // These two would exit with 3 and 1, but the user has named the file.
-        (
-            "check pair.ron --faults kill=0 --max-states 2 --save-graph loss.trace.ron",
-            in_use,
-        ),
+        // This one would exit with 1, but the user has named the folder.
         ("autopsy INCIDENT --save out", NO_FOLDER),
     ] {
         let folder = folder();

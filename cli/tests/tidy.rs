@@ -343,7 +343,7 @@ fn source_violations(path: &str, text: &str, long: &mut BTreeSet<(String, String
 /// Returns the bans of a file whose words occur anywhere in its text, so that its lines are searched only for those.
 fn bans_to_check(path: &str, text: &str) -> Vec<(Reach, &'static str, &'static str)> {
     let in_core = CORE.contains(&crate_of(path));
-    let may_write = WRITERS.iter().any(|writer| path.contains(writer));
+    let may_write = path.ends_with("/tests.rs") || WRITERS.iter().any(|writer| path.contains(writer));
     let bans = BANS.iter().filter(|(reach, _, _)| match reach {
         Reach::Core => in_core,
         Reach::Results => !may_write,

@@ -153,7 +153,7 @@ fn a_wrong_flag_is_refused_before_the_run() {
     let folder = Folder::new();
     folder.write("reports", "");
     for (flags, code, reason) in [
-        ("--junit reports/sim.xml", 4, "cannot write reports/sim.xml"),
+        ("--junit reports/sim.xml", 4, "cannot make the folder reports"),
         ("--allow twice", 2, "stored-twice"),
         ("--fault lose-everything", 2, "unclean-election"),
         ("--fault lose-disk", 2, "needs real Kafka servers"),

@@ -138,7 +138,7 @@ fn no_output_flag_changes_an_unrelated_file() {
 #[test]
 fn a_part_replaces_only_the_same_shard_of_the_same_question() {
     let folder = folder();
-    let save = |flags: &str| folder.line(&format!("matrix cut-to-high-watermark {flags} --save part"));
+    let save = |flags: &str| folder.line(&format!("matrix isr-high-watermark {flags} --save part"));
     assert_eq!(save("--shard 1/3").code, 0);
     let first = folder.read("part");
     for other in ["--shard 2/3", "--shard 1/3 --release 4.4"] {
@@ -218,7 +218,7 @@ fn no_message_and_no_saved_file_has_a_password() {
         "run notes.sh",
         "run notes.sh --verify",
         "run 09-crash --set ssl.key.password=hunter2 --save b.trace.ron",
-        "matrix cut-to-high-watermark --shard 1/2 --set ssl.key.password=hunter2 --save part",
+        "matrix isr-high-watermark --shard 1/2 --set ssl.key.password=hunter2 --save part",
         "check --workers password.txt --process 0",
         "autopsy --bootstrap-server SASL_SSL://me:hunter2@127.0.0.1:no-port",
     ] {
@@ -260,16 +260,17 @@ fn each_kind_of_search_ends_at_the_memory_limit() {
 fn the_field_release_takes_what_the_flag_takes() {
     let folder = Folder::new();
     for (control, release) in [
-        ("ZooKeeper()", "zk-3.6"),
-        ("ZooKeeper()", "2.4"),
+        ("ZooKeeper(ensemble: 1)", "zk-3.6"),
+        ("ZooKeeper(ensemble: 1)", "2.4"),
         ("Kraft(controllers: [9])", "3.9.0"),
         ("Kraft(controllers: [9])", "KRaft"),
     ] {
         let scenario = |field: &str| format!(r#"(name: "a", {field} control: {control}, brokers: [1], topics: [])"#);
         folder.write("field.ron", scenario(&format!("release: {release:?},")));
         folder.write("flag.ron", scenario(""));
-        assert_eq!(folder.line("run field.ron --save field.trace.ron").code, 0, "{release}");
-        folder.line(&format!("run flag.ron --release {release} --save flag.trace.ron"));
+        let of_field = folder.line("run field.ron --save field.trace.ron");
+        let of_flag = folder.line(&format!("run flag.ron --release {release} --save flag.trace.ron"));
+        assert_eq!((of_field.code, of_field.stdout), (of_flag.code, of_flag.stdout));
         assert_eq!(folder.read("field.trace.ron"), folder.read("flag.trace.ron"));
         for name in ["field.trace.ron", "flag.trace.ron"] {
             fs::remove_file(folder.path().join(name)).unwrap();
@@ -280,16 +281,11 @@ fn the_field_release_takes_what_the_flag_takes() {
 #[test]
 fn validate_accepts_the_files_of_a_cluster() {
     let folder = Folder::new();
-    folder.write(
-        "features.txt",
-        "Feature: metadata.version\tSupportedMinVersion: 3.3-IV3\tSupportedMaxVersion: 4.1-IV1\tFinalizedVersionLevel: 3.9-IV0\tEpoch: 9\n",
-    );
+    let features = fs::read_to_string(root().join("stored/clusters/fddcc47c/features.txt")).unwrap();
+    folder.write("features.txt", &features);
     folder.write("server.properties", "broker.id=0\nlog.dirs=/data\n");
     let ran = folder.line("validate features.txt server.properties");
     assert_eq!(ran.code, 0, "{ran:?}");
-    folder.write(
-        "features.txt",
-        folder.read("features.txt").replace("3.9-IV0", "9.9-IV9"),
-    );
+    folder.write("features.txt", features.replace("FinalizedVersionLevel", "Level"));
     assert_eq!(folder.line("validate features.txt").code, 4);
 }

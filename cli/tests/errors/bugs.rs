@@ -349,7 +349,7 @@ fn a_catalogue_that_is_not_there() {
         &folder,
         "mutants --folder nothing",
         expect![[r#"
-        error[io]: cannot read the folder nothing: there is no such file or folder
+        error[io]: cannot read the folder nothing: there is no such file
           = help: a catalogue has a folder for each bug, and budgets.ron
         exit 4
     "#]],
