@@ -248,7 +248,7 @@ fn workers_on_other_machines_need_a_password() {
 fn each_kind_of_search_ends_at_the_memory_limit() {
     for line in [
         "spec raft --voters 5 --entries 3 --faults election=3,power=2 --max-mem 64MiB",
-        "spec kip-320 --replicas 3 --log-size 3 --records 3 --max-leader-epoch 3 --max-mem 64MiB",
+        "spec isr-negotiation --max-offset 5 --max-version 5 --max-mem 64MiB",
         "graph tour --partitions 6 --max-nodes 1000000 --max-mem 64MiB",
     ] {
         let ran = Folder::new().line(line);
