@@ -95,16 +95,16 @@ impl<'c> Cluster<'c> {
     }
 
     fn share(before: &Shared, world: World<'_>) -> Shared {
-        let values = world.into_values().into_iter().zip(before);
-        values
-            .map(|(value, old)| {
-                if **old == value {
-                    Arc::clone(old)
-                } else {
-                    Arc::new(value)
-                }
-            })
-            .collect()
+        // `collect` would reuse the allocation of the values, which is many times larger than that of the pointers.
+        let mut shared = Vec::with_capacity(before.len());
+        for (value, old) in world.into_values().into_iter().zip(before) {
+            shared.push(if **old == value {
+                Arc::clone(old)
+            } else {
+                Arc::new(value)
+            });
+        }
+        shared
     }
 
     fn expand(&self, state: &Shared, world: &World<'c>, offer: &Offer<Kafka>, steps: &mut Steps<Self>) {
