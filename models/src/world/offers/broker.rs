@@ -26,7 +26,7 @@ pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offe
             firing_of_life(config, id, life, *timer)
         });
     }
-    disks::of_life(config, id, life, out);
+    disks::of_life(config, id, life, &|offer| end(config, offer, id, End::Kill), out);
     if !life.is_up() {
         return of_a_broker_that_is_down(config, id, life, out);
     }

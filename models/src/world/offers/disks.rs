@@ -2,8 +2,8 @@
 
 use sim_core::{Action, Budget, Input, Offer};
 
+use super::hosting;
 use super::parts::Offers;
-use super::{broker, hosting};
 use crate::Kafka;
 use crate::config::Config;
 use crate::message::Command;
@@ -15,7 +15,10 @@ use crate::terms::disks::{
 };
 use crate::terms::faults::Fault;
 use crate::terms::ids::{BrokerId, Node, Partition};
-use crate::terms::{Disk, End, Event, Local};
+use crate::terms::{Disk, Event, Local};
+
+/// Adds the end of a broker's process to an offer.
+type Kill<'k> = &'k dyn Fn(Offer<Kafka>) -> Offer<Kafka>;
 
 /// Whether a search has a budget for this fault. A script has no limit, and names each event itself.
 #[inline]
@@ -80,15 +83,15 @@ pub(super) fn place(config: &Config, offer: &mut Offer<Kafka>, id: BrokerId, par
 
 /// The faults of a broker's disks, and the actions of an operator that follow them.
 #[inline]
-pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
+pub(super) fn of_life(config: &Config, id: BrokerId, life: &Life, kill: Kill<'_>, out: &mut Offers<'_>) {
     let has_budget = Fault::OF_FILES.iter().any(|fault| is_searched(config, *fault));
     if has_budget || life.directories.is_some() || life.disk == Disk::Failed {
-        of_disks(config, id, life, out);
+        of_disks(config, id, life, kill, out);
     }
 }
 
 #[inline(never)]
-fn of_disks(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
+fn of_disks(config: &Config, id: BrokerId, life: &Life, kill: Kill<'_>, out: &mut Offers<'_>) {
     if config.faults.left(Fault::Damage) == Budget::Unlimited {
         return;
     }
@@ -98,7 +101,7 @@ fn of_disks(config: &Config, id: BrokerId, life: &Life, out: &mut Offers<'_>) {
         }
         if life.is_up() && event.needs_closed_files() {
             out.add(Action::Environment(Event::KillAndDisk(id, event)), spends, |offer| {
-                with_steps(config, broker::end(config, offer, id, End::Kill), id, event)
+                with_steps(config, kill(offer), id, event)
             });
         } else {
             let action = Action::Environment(Event::Disk(id, event));
