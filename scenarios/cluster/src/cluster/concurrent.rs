@@ -6,7 +6,7 @@ use models::terms::Event as Happening;
 use sim_core::{Action, Instant, Span};
 use sim_formats::build::span;
 use sim_formats::internal_topics::GROUP_OFFSETS;
-use sim_formats::scenario::event::{Event, StopKind};
+use sim_formats::scenario::event::{Disk, Event, StopKind};
 use sim_tools::command::Command;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::disks::DiskCommand;
@@ -53,7 +53,15 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                 }
             }
             None => {
-                for command in event.faults() {
+                let commands = match *event {
+                    // The start of a node that runs is refused, so it must not wipe that node either.
+                    Event::Start { broker, at, .. } if processes::is_running(self.world(), broker) => {
+                        let disk = Disk::Kept;
+                        Event::Start { broker, disk, at }.faults()
+                    }
+                    _ => event.faults(),
+                };
+                for command in commands {
                     for happening in processes::events_of(self.world(), &command) {
                         self.inject_announced(happening);
                     }

@@ -172,8 +172,11 @@ impl<'c, 'w> Player<'c, 'w> {
         }
         match disk {
             Disk::OtherCluster => return self.start_on_foreign_disk(node, start),
-            Disk::Wiped => self.happens(process.event(ProcessChange::Wipe)),
-            Disk::Kept => {}
+            // The start of a node that runs is refused, so it must not wipe that node either.
+            Disk::Wiped if !processes::is_running(self.cluster.world(), node) => {
+                self.happens(process.event(ProcessChange::Wipe))
+            }
+            Disk::Wiped | Disk::Kept => {}
         }
         self.happens(start);
     }
