@@ -50,10 +50,7 @@ fn random_worlds_have_the_states_and_the_verdict_of_a_search_without_reductions(
 #[test]
 fn worlds_with_faults_of_files_have_the_states_of_a_search_without_reductions() {
     for fault in Fault::OF_FILES {
-        // The others need a broker that is down.
-        let faults = [fault, Fault::Kill];
-        let is_alone = matches!(fault, Fault::Damage | Fault::DirFail | Fault::FullDisk);
-        let case = Case::new("kraft-4.4", 2, 1, &faults[..if is_alone { 1 } else { 2 }]);
+        let case = Case::new("kraft-4.4", 2, 1, &[fault]);
         let compared = case.compare(0, 200_000);
         let compared = compared.unwrap_or_else(|difference| panic!("{fault}: {difference}"));
         assert!(compared.is_some(), "{fault} has too many states");

@@ -142,8 +142,8 @@ fn a_leader_without_a_majority_must_resign() {
 
 #[test]
 fn a_voter_with_another_disk_must_be_another_voter() {
-    needed("voter_identity", "id", 10);
-    controlled("voter_identity", "id", 102_049);
+    needed("voter_identity", "id", 9);
+    controlled("voter_identity", "id", 25_615);
 }
 
 #[test]

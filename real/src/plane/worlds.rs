@@ -13,7 +13,7 @@ const BROKER_FAULTS: &str =
 const SMALL: [(u64, &str); 6] = [
     (2, "expiry: 2"),
     (2, "kill: 1, expiry: 1"),
-    (2, "kill: 1, wipe: 1"),
+    (2, "wipe: 1"),
     (2, "stop: 1"),
     (
         2,

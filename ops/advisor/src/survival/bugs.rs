@@ -59,7 +59,7 @@ pub(super) fn of(tables: &[Table], simulator: &Simulator<'_>) -> (Vec<Outcome>, 
     conditions.dedup();
     for (partition, condition) in &conditions {
         let trial = simulator.trial(partition, condition);
-        for [power, kill, wipe, cut] in [[1, 0, 0, 0], [0, 1, 1, 0], [0, 2, 0, 0], [0, 1, 0, 1]] {
+        for [power, kill, wipe, cut] in [[1, 0, 0, 0], [0, 0, 1, 0], [0, 2, 0, 0], [0, 1, 0, 1]] {
             let faults = Faults {
                 power,
                 kill,

@@ -104,11 +104,17 @@ fn a_replica_with_a_healthy_disk_must_keep_a_record_that_another_has_damaged() {
 }
 
 #[test]
-fn a_running_broker_can_only_have_a_batch_damaged() {
+fn only_a_damaged_batch_leaves_a_broker_running() {
     after_with(FAULTS, &[(task(), &[COMMITTED])], |run| {
-        let cost = |fault| run.cost(&file(fault));
         let damage = FileFault::Damage(Position::At(Offset(1)), Damage::Header);
-        assert_eq!(cost(damage), Some(Cost::Fault(Fault::Damage)));
-        assert_eq!(cost(FileFault::RemoveSegment(Position::First)), None);
+        for (action, fault, kills) in [
+            (file(damage), Fault::Damage, false),
+            (file(FileFault::RemoveSegment(Position::First)), Fault::RemoveFile, true),
+            (Action::Wipe(TWO), Fault::Wipe, true),
+        ] {
+            assert_eq!(run.cost(&action), Some(Cost::Fault(fault)));
+            let orders = crate::order::of(&action, run.cluster(), run.setup().config());
+            assert_eq!(orders[0] == "kill 2", kills, "{orders:?}");
+        }
     });
 }
