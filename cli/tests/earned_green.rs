@@ -27,25 +27,28 @@ fn a_directory_that_fails_while_its_broker_registers_again_is_reported() {
 }
 
 #[test]
-fn a_fault_that_never_happens_is_a_gap_and_the_only_one_makes_the_result_inconclusive() {
-    let expected = ["fault wipe"].map(String::from);
+fn a_fault_that_never_happens_is_a_gap_and_makes_the_result_inconclusive() {
+    let expected = ["fault snapshot"].map(String::from);
     for flags in ["", "--reduce none"] {
-        let alone = on("wipe-alone.ron", "check", flags, 3);
+        let alone = on("idle-fault.ron", "check", flags, 3);
         assert_eq!((gaps(&alone), &alone["hollow"]), (expected.to_vec(), &json!(true)));
     }
-    let explored = on("wipe-alone.ron", "explore", "--sampler explorer --runs 2", 3);
+    let explored = on("idle-fault.ron", "explore", "--sampler explorer --runs 2", 3);
     assert_eq!(gaps(&explored["results"][0]), expected);
     assert_eq!(
-        gaps(&on("wipe-alone.ron", "check", "--faults wipe=1,reset=1", 0)),
+        gaps(&on("idle-fault.ron", "check", "--faults snapshot=1,reset=1", 3)),
         expected
     );
-    let with_crashes = |crashes: u8| {
+}
+
+#[test]
+fn a_bug_that_needs_two_restarts_is_a_gap_only_with_two_faults() {
+    let with_crashes = |crashes: u8, code| {
         let flags = format!("--faults wipe=1,kill={crashes} --property log-agreement");
-        gaps(&on("wipe-alone.ron", "check", &flags, 0))
+        gaps(&on("idle-fault.ron", "check", &flags, code))
     };
-    // That bug needs two restarts, so it cannot affect the answer about one crash.
-    assert!(with_crashes(1).iter().all(|gap| gap == "mechanism lag"));
-    assert_eq!(with_crashes(2), ["bug unregistered-follower"]);
+    assert!(with_crashes(0, 0).is_empty());
+    assert_eq!(with_crashes(1, 1), ["bug unregistered-follower"]);
 }
 
 #[test]
@@ -85,8 +88,8 @@ fn a_search_has_the_races_of_its_release() {
 
 #[test]
 fn a_property_that_is_omitted_without_a_known_defect_is_a_gap() {
-    let folder = folder_with("wipe-alone.ron");
-    let scenario = folder.read("wipe-alone.ron");
+    let folder = folder_with("idle-fault.ron");
+    let scenario = folder.read("idle-fault.ron");
     let (fields, _) = scenario.rsplit_once(')').unwrap();
     let fields = fields.trim_end().trim_end_matches(',');
     for (reason, is_gap) in [("it fails", true), ("a power loss", true), ("see KIP-966.", false)] {

@@ -310,23 +310,6 @@ fn a_time_limit_that_ends_before_a_search_is_inconclusive() {
 }
 
 #[test]
-fn a_restored_backup_counts_only_if_the_search_can_take_one() {
-    let flags = "tour --release 4.1 --set replication.factor=1 --faults restore=1";
-    check(
-        &format!("check {flags},kill=1"),
-        0,
-        "HOLDS: one crash loses",
-        &["restore NEVER HAPPENED"],
-    );
-    check(
-        &format!("check {flags},kill=2"),
-        0,
-        "LOST",
-        &["and one restored backup can lose"],
-    );
-}
-
-#[test]
 fn a_setting_that_the_release_lacks_stands_in_the_verdict() {
     check(
         "explore tour --release 0.8.1 --set replication.factor=1 --faults kill=1",

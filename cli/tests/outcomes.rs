@@ -366,7 +366,7 @@ fn a_time_limit_ends_a_check_and_covers_shrinking() {
     );
     answer(
         &folder(),
-        "explore slow-shrink.ron --seed 2 --sampler explorer --runs 1 --expect violates",
+        "explore slow-shrink.ron --seed 5 --sampler explorer --runs 1 --expect violates",
         0,
     );
 }

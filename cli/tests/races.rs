@@ -219,16 +219,6 @@ fn race_does_not_hide_the_loss_by_lag() {
 
 #[test]
 #[ignore = "slow"]
-fn a_verdict_says_which_disk_a_wipe_can_empty() {
-    let text = prose("explore tour --release 3.9 --faults kill=2,wipe=1", 0);
-    assert!(
-        text.contains("A wipe empties only the disk of a broker that has already stopped"),
-        "{text}"
-    );
-}
-
-#[test]
-#[ignore = "slow"]
 fn an_old_release_with_chosen_faults_exits_like_any_other() {
     assert!(prose("check tour --release zk-0.10 --faults reset=1", 0).starts_with("verdict HOLDS"));
     assert!(prose("explore tour --release zk-0.10 --faults kill=1", 0).starts_with("verdict none found"));

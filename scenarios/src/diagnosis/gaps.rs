@@ -85,6 +85,15 @@ pub enum Gap {
     Omitted(String),
 }
 
+impl Gap {
+    pub(crate) fn unused_fault(&self) -> Option<Fault> {
+        match self {
+            Self::Fault(fault) => Some(*fault),
+            _ => None,
+        }
+    }
+}
+
 /// What the runs of a search have exercised.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Exercise {
@@ -136,12 +145,8 @@ impl Gaps {
         let is_main = |mechanism: &&Mechanism| {
             has_nothing_else || scenario.properties.iter().any(|name| name == mechanism.property)
         };
-        // A roll is no fault. Its number only bounds the segments.
-        let missed = unused.iter().filter(|fault| **fault != Fault::Roll);
-        let missed: Vec<&str> = missed.map(|fault| current_name(fault.name())).collect();
-        let main_question = if !missed.is_empty() {
-            let happen = plural(missed.len(), "happens", "happen");
-            Some(format!("{} never {happen}", labelled_list("the fault", missed)))
+        let main_question = if let Some(why) = never_happening(unused) {
+            Some(why)
         } else if refused.iter().any(|command| is_change(&command)) && !others.iter().any(|command| is_change(&command))
         {
             Some("no command of the operator ever succeeds".to_owned())
@@ -159,6 +164,16 @@ impl Gaps {
             .iter()
             .any(|gap| matches!(gap, Gap::NoController | Gap::OutdatedBrokers))
     }
+}
+
+/// Returns why a search without these allowed faults has not answered its question. Rolls and commands are no faults.
+pub fn never_happening(unused: impl IntoIterator<Item = Fault>) -> Option<String> {
+    let faults = unused
+        .into_iter()
+        .filter(|fault| ![Fault::Roll, Fault::Admin].contains(fault));
+    let names: Vec<&str> = faults.map(|fault| current_name(fault.name())).collect();
+    let happen = plural(names.len(), "happens", "happen");
+    (!names.is_empty()).then(|| format!("{} never {happen}", labelled_list("the fault", names)))
 }
 
 /// Whether the faults can stop a broker twice.

@@ -3,12 +3,14 @@
 use checker::properties::Harm;
 use scenarios::diagnosis::answer::{self, Answer, Doubt, Expected, Extent, Origin};
 use scenarios::diagnosis::case::property_names;
+use scenarios::diagnosis::gaps::never_happening;
 use scenarios::diagnosis::witnesses::required_witnesses;
 use sim_core::words::counted;
 use sim_formats::scenario::schema::{Faults, Scenario};
 
 use super::plan::Outcome;
 use crate::Error;
+use crate::action::Cost;
 use crate::finding::Finding;
 use crate::setup::Setup;
 
@@ -73,13 +75,15 @@ impl Searched<'_> {
         let mut missing = required_witnesses(self.setup.scenario(), built);
         missing.retain(|name| !self.outcome.reached.has(name));
         let has_budget = self.scenario.faults != Faults::default();
+        let allowed = self.scenario.faults.listed().map(|(fault, _)| fault);
+        let unused = never_happening(allowed.filter(|fault| !self.outcome.spent.contains(&Cost::Fault(*fault))));
         match self.findings.iter().find_map(|(finding, _)| finding.exception()) {
             _ if self.outcome.failure.is_some() => self.outcome.breakdown(),
             _ if built.checks_nothing() => Some("no property applies to this scenario".to_owned()),
             _ if !missing.is_empty() => Some(format!("no run reaches {}", missing.join(", "))),
             _ if has_budget && self.outcome.spent.is_empty() => Some("no fault of the budget ever happens".to_owned()),
             Some(kind) if !expected.depends_on_cause() => Some(format!("real Kafka classes have thrown {kind}")),
-            Some(_) | None => None,
+            Some(_) | None => unused,
         }
     }
 }

@@ -18,14 +18,19 @@ pub(super) type Offered = Vec<Event>;
 /// Returns the budget and the possible faults of each kind. The kinds of brokers come first, then those of consumers.
 pub(super) fn offers(scenario: &Scenario) -> Vec<(u8, Vec<Offered>)> {
     let budget = &scenario.faults;
-    let is_drawn = |kind: &&Fault| budget.number(**kind) > 0 || kind.is_drawn_without_budget();
-    let kinds = Fault::ALL.iter().filter(is_drawn);
-    let of_brokers = kinds.filter_map(|kind| Some((budget.number(*kind), of_kind(scenario, *kind)?)));
+    let of_brokers = drawn_kinds(scenario).map(|(kind, faults)| (budget.number(kind), faults));
     let of_consumers = [
         (budget.consumer_kill, of_consumers(scenario, ConsumerChange::Kill)),
         (budget.consumer_pause, of_consumers(scenario, ConsumerChange::Pause)),
     ];
     of_brokers.chain(of_consumers).collect()
+}
+
+/// Returns the kinds of brokers in the order of [`offers`], each with its possible faults.
+pub(super) fn drawn_kinds(scenario: &Scenario) -> impl Iterator<Item = (Fault, Vec<Offered>)> {
+    let is_drawn = |kind: &&Fault| scenario.faults.number(**kind) > 0 || kind.is_drawn_without_budget();
+    let kinds = Fault::ALL.iter().filter(is_drawn);
+    kinds.filter_map(|kind| Some((*kind, of_kind(scenario, *kind)?)))
 }
 
 /// Returns a kind in the budget that a script cannot have.

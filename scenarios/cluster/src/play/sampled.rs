@@ -1,10 +1,13 @@
 //! A script as a source of runs for [`checker::sample`], and as an experiment for [`checker::shrink`].
 
+use std::collections::BTreeSet;
+
 use checker::explore::{Found, RunOutcome, SamplerKind, SeedRunner, Source};
-use checker::sample::strategy::plan_in_time;
+use checker::sample::strategy::{Planned, plan_in_time};
 use checker::shrink::{Experiment, Shrunk, shrink};
 use checker::watch::Violation;
 use models::config::{Config, TimeModel};
+use models::terms::faults::Fault;
 use sim_core::Span;
 use sim_formats::build::{Refusal, build, names};
 use sim_formats::scenario::event::Event;
@@ -13,7 +16,7 @@ use sim_formats::scenario::schema::{Expectation, Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::time_span::TimeSpan;
 
-use super::offers::{Offered, offers, timed, undoes, unsupported};
+use super::offers::{Offered, drawn_kinds, offers, timed, undoes, unsupported};
 use super::{Options, Played, Until, play_and};
 use crate::journal::AfterViolation;
 use crate::losses::gone;
@@ -57,17 +60,29 @@ impl<'s> Script<'s> {
 
     /// Returns the events of the random faults of a seed, in the order of their times.
     pub fn faults(&self, seed: u64) -> Vec<Event> {
-        if self.failing_alone == Some(seed) {
-            return Vec::new();
-        }
-        let kinds: Vec<(u8, usize)> = self.offers.iter().map(|(budget, all)| (*budget, all.len())).collect();
-        let plan = plan_in_time(self.sampler, &kinds, self.lasts, seed);
+        let plan = self.plan(seed);
         let events = plan
             .iter()
             .flat_map(|one| timed(&self.offers[one.kind].1[one.fault], one));
         let mut events: Vec<Event> = events.collect();
         events.sort_by_key(Event::at);
         events
+    }
+
+    fn plan(&self, seed: u64) -> Vec<Planned> {
+        if self.failing_alone == Some(seed) {
+            return Vec::new();
+        }
+        let kinds: Vec<(u8, usize)> = self.offers.iter().map(|(budget, all)| (*budget, all.len())).collect();
+        plan_in_time(self.sampler, &kinds, self.lasts, seed)
+    }
+
+    /// Returns the kinds of the budget that none of these seeds injects.
+    pub fn unused_faults(&self, seeds: impl Iterator<Item = u64>) -> Vec<Fault> {
+        let used: BTreeSet<usize> = seeds.flat_map(|seed| self.plan(seed)).map(|one| one.kind).collect();
+        let kinds = drawn_kinds(self.scenario).map(|(kind, _)| kind).enumerate();
+        let unused = kinds.filter(|(place, kind)| self.scenario.faults.number(*kind) > 0 && !used.contains(place));
+        unused.map(|(_, kind)| kind).collect()
     }
 
     /// Plays the script with the faults of a seed, up to its first violation.

@@ -17,7 +17,7 @@ use crate::ask::search::Search;
 use crate::diagnosis::answer::{Answer, Doubt, Extent, Outcome, SearchStage};
 use crate::diagnosis::assumptions::assumptions_of;
 use crate::diagnosis::case::Case;
-use crate::diagnosis::gaps::{Exercise, Gap, Gaps, unmodelled_bugs};
+use crate::diagnosis::gaps::{Exercise, Gap, Gaps, never_happening, unmodelled_bugs};
 use crate::diagnosis::judge::Judged;
 use crate::diagnosis::known::Known;
 use crate::diagnosis::remaining::Remaining;
@@ -304,9 +304,14 @@ impl Explored {
         if scenario.script.is_empty() && (self.tried.runs > 0 || matches!(self.coverage, Coverage::Proved(_))) {
             gaps = Gaps::of(scenario, search.built, self.exercise());
         }
-        // A few single runs may miss it by chance. An exploration has hundreds of them.
+        // A few single runs may miss a mechanism by chance. If the stages run too, they answer for the faults.
         if search.question.sampling.strategy == Strategy::SingleRuns {
-            gaps.main_question = None;
+            let unused = gaps.all.iter().filter_map(Gap::unused_fault);
+            gaps.main_question = if search.question.has_stages() {
+                None
+            } else {
+                never_happening(unused)
+            };
         }
         // Its proof and its short searches have these timeouts.
         if search.question.sampling.strategy == Strategy::Default {

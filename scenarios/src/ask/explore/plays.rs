@@ -9,7 +9,8 @@ use sim_formats::scenario::schema::Scenario;
 
 use super::{Explored, FirstViolation, NotablePlays, Play, ViolatingRun, seeds};
 use crate::ask::search::{Findings, Search};
-use crate::diagnosis::answer::{Answer, timed};
+use crate::diagnosis::answer::{Answer, Doubt, Extent, timed};
+use crate::diagnosis::gaps::{Gap, never_happening};
 use crate::diagnosis::witnesses::RECORD_ACKED;
 
 pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {
@@ -36,6 +37,13 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
         }
     }
     let mut answer = explored.conclude(search, 0, |extent| Answer::new(&question.scenario, outcomes, extent));
+    if answer.head().is_none() && matches!(answer.extent, Extent::Sample(_)) {
+        let unused = script.unused_faults(explored.counted_runs().iter().map(|run| question.seed_at(run.at)));
+        answer.gaps.extend(unused.iter().copied().map(Gap::Fault));
+        if let Some(why) = never_happening(unused) {
+            answer.extent = Extent::Inconclusive(Doubt::Incomplete, why);
+        }
+    }
     if explored.tried.thoroughness.reached.has(RECORD_ACKED) {
         answer.watched.push(Harm::Lost);
     }

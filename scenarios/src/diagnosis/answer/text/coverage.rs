@@ -28,10 +28,7 @@ impl Answer {
     }
 
     pub(super) fn unused_faults(&self) -> impl Iterator<Item = Fault> {
-        self.gaps.iter().filter_map(|gap| match gap {
-            Gap::Fault(fault) => Some(*fault),
-            _ => None,
-        })
+        self.gaps.iter().filter_map(Gap::unused_fault)
     }
 
     pub(super) fn claim(&self) -> String {

@@ -9,13 +9,19 @@ use sim_text::renamed::current_name;
 
 use super::noun;
 use crate::diagnosis::answer::{Answer, Extent, Origin, Outcome, phrases};
-use crate::diagnosis::gaps::Gap;
+use crate::diagnosis::gaps::{Gap, never_happening};
 
 impl Answer {
     /// Names what the scenario asks for, and what has had less effect than a user would expect.
     pub(super) fn without_effect(&self) -> Vec<String> {
         let never = |fault: Fault| format!("The fault {} NEVER HAPPENED.", current_name(fault.name()));
-        let mut sentences: Vec<String> = self.unused_faults().map(never).collect();
+        let is_in_verdict = self.head().is_none()
+            && matches!(&self.extent, Extent::Inconclusive(_, why) if never_happening(self.unused_faults()).as_ref() == Some(why));
+        let mut sentences: Vec<String> = if is_in_verdict {
+            Vec::new()
+        } else {
+            self.unused_faults().map(never).collect()
+        };
 
         if self.lacks_producer() {
             sentences.extend(phrases::how_to_add_producer(&self.scenario));
