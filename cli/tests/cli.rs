@@ -61,6 +61,7 @@ mod losses;
 mod merge;
 mod migration;
 mod misread;
+mod more_faults;
 mod named_releases;
 #[path = "../../scenarios/tests/needs.rs"]
 mod needs;

@@ -27,6 +27,7 @@ const EVENTS_BEFORE_FEW_DELAYS: u64 = 3_200_000;
 /// | races | runs that are guided towards a loss, for those that need several delays | 75 % if only losses are checked, else up to 10 % |
 /// | seeds | random runs with all properties, liveness and subsystems | the rest |
 /// | proof | all states, if the scenario is small | the first turn, with a limit on its work |
+/// | smaller budgets | the first two stages with fewer faults, if they have found no loss | one turn |
 /// | small world | all states of a smaller scenario, if the seeds have missed the built-in bug that is expected | one turn |
 pub(super) fn take_turns(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {
     let announce = |outcome: &Outcome| search.announce(outcome);
@@ -41,6 +42,7 @@ pub(super) fn take_turns(search: &Search<'_>) -> Result<Findings<Explored>, Refu
             break;
         }
         stages.try_proof_if_due(events);
+        stages.search_smaller_budgets_if_due(events);
         stages.search_small_world_if_due()?;
         if stages.are_done() {
             break;
@@ -83,6 +85,7 @@ struct Stages<'s> {
     race_goal: RaceGoal,
     are_races_done: bool,
     are_seeds_done: bool,
+    are_smaller_budgets_done: bool,
 }
 
 impl<'s> Stages<'s> {
@@ -109,6 +112,7 @@ impl<'s> Stages<'s> {
             race_goal,
             are_races_done: false,
             are_seeds_done: false,
+            are_smaller_budgets_done: false,
         }
     }
 
@@ -173,6 +177,18 @@ impl<'s> Stages<'s> {
         let is_refuted = self.survey.loss().is_some_and(|loss| !loss.cause.is_allowed());
         if events == EVENTS_OF_FIRST_TURN && !is_refuted && self.survey.may_prove() {
             self.proof = self.survey.during(SearchStage::Proof, Survey::prove);
+        }
+    }
+
+    /// With a time limit the races never end, so this stage then waits only as long as the search with few delays.
+    fn search_smaller_budgets_if_due(&mut self, events: u64) {
+        let is_due = self.are_races_done || self.race_goal == RaceGoal::Endless && events >= EVENTS_BEFORE_FEW_DELAYS;
+        let wants_losses = self.is_about_losses || !self.search.question.expected.expects_violation();
+        if is_due && wants_losses && self.proof.is_none() && !self.are_smaller_budgets_done {
+            self.are_smaller_budgets_done = true;
+            self.search_few_delays();
+            self.survey
+                .during(SearchStage::Races, |survey| survey.search_smaller_budgets(&self.races));
         }
     }
 

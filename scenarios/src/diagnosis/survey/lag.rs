@@ -20,6 +20,16 @@ impl Survey<'_> {
     /// A follower lags if it leaves the ISR by a timeout. Those timeouts are not simply added to the fault budget, because narrow races
     /// would then lose a record in every release.
     pub(crate) fn search_with_lagging_followers(&mut self) {
+        self.search_for_loss_by_lag();
+        // That search brings its own timeouts, so the budgets that differ only in them have the same runs.
+        self.in_smaller_budgets(&|smaller| {
+            if smaller.scenario().faults.expiry == 0 {
+                smaller.search_for_loss_by_lag();
+            }
+        });
+    }
+
+    fn search_for_loss_by_lag(&mut self) {
         let scenario = self.scenario();
         let config = Remaining::of(scenario).built().config;
         let replicas = config.partitions.iter().map(|placed| placed.assignment.len()).max();

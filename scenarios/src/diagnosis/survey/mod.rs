@@ -9,6 +9,7 @@
 //! | `lag` | a loss that needs lagging followers beside the faults |
 //! | `races` | rounds of runs that are guided towards a loss, on several threads |
 //! | `remedy` | a setting or a release that prevents the first outcome |
+//! | `smaller` | the smaller fault budgets, whose losses a search of the whole budget can miss |
 
 mod bounded;
 mod exact;
@@ -16,6 +17,7 @@ mod harm;
 mod lag;
 mod races;
 mod remedy;
+mod smaller;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

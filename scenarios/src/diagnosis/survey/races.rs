@@ -67,8 +67,8 @@ pub enum RaceGoal {
 /// The progress of the guided search, which can be resumed.
 pub struct Races<'r> {
     goal: RaceGoal,
-    jobs: usize,
-    is_stopped: &'r (dyn Fn() -> bool + Sync),
+    pub(super) jobs: usize,
+    pub(super) is_stopped: &'r (dyn Fn() -> bool + Sync),
     /// The rounds take these clusters in turn.
     clusters: Vec<Kind>,
     next_round: u64,
@@ -92,6 +92,11 @@ struct RoundResult {
 }
 
 impl Races<'_> {
+    /// Whether a loss may be near, because the rounds have seen a flaw, or the settings and the faults can allow one.
+    pub(super) fn suspect_loss(&self) -> bool {
+        self.flaw != Flaw::None || self.can_allow_loss
+    }
+
     /// After each new loss, the rounds are short again.
     fn events_of(&self, round: u64) -> u64 {
         let doublings = (round - self.first_round_after_loss) / self.clusters.len() as u64;
