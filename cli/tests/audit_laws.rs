@@ -33,20 +33,20 @@ fn json(folder: &Folder, line: &str) -> Value {
 #[track_caller]
 fn agreed(folder: &Folder, line: &str) -> Value {
     let answer = json(folder, line);
-    let words = Vec::from_iter(["answer", "verdict"].iter().filter_map(|key| answer[key].as_str()));
-    assert_eq!(words.len(), 1, "{line}: {answer}");
+    let word = answer["answer"].as_str().unwrap();
+    assert!(answer["verdict"].is_null(), "{line}: {answer}");
 
     let ran = folder.line(line);
     let verdict = ran.stdout.lines().find_map(|line| line.strip_prefix("verdict "));
-    let has_word = verdict.is_some_and(|verdict| verdict.trim_start().starts_with(words[0]));
-    assert!(has_word && answer["exit"] == ran.code, "{line}: {}\n{ran:?}", words[0]);
+    let has_word = verdict.is_some_and(|verdict| verdict.trim_start().starts_with(word));
+    assert!(has_word && answer["exit"] == ran.code, "{line}: {word}\n{ran:?}");
     answer
 }
 
 #[track_caller]
 fn check(folder: &Folder, line: &str, word: &str, code: i32) {
     let answer = agreed(folder, line);
-    let said = answer["answer"].as_str().or(answer["verdict"].as_str());
+    let said = answer["answer"].as_str();
     assert_eq!((said, &answer["exit"]), (Some(word), &code.into()), "{line}");
 }
 
@@ -62,6 +62,7 @@ fn an_outage_fails_each_command() {
     check(&folder, "plan recover outage.txt", "OUTAGE", 1);
     check(&folder, "autopsy outage.txt", "degraded", 1);
     check(&folder, "plan restart outage.txt --brokers 1", "NOT SAFE", 1);
+    check(&folder, "plan restart outage.txt", "OUTAGE", 1);
 }
 
 #[test]
@@ -103,6 +104,12 @@ fn a_loss_that_needs_lag_is_the_condition_of_the_verdict() {
     assert_eq!(row(&audit, "broker").unwrap()["records"], WHILE_IN_SYNC);
     assert_eq!(row(&audit, "lag-then-leader").unwrap()["lost_by"], "power");
     assert_eq!(audit["exit"], 0);
+}
+
+#[test]
+fn followers_can_lag_although_the_partition_refuses_writes_with_acks_all() {
+    let audit = json(&folder(), "audit healthy.txt --release 3.9 --min-isr 3");
+    assert_eq!(row(&audit, "lag-then-leader").unwrap()["lost_by"], "power");
 }
 
 #[test]
@@ -181,20 +188,21 @@ fn clusters() -> impl Strategy<Value = String> {
 fn compare(folder: &Folder, cluster: &str, audit: &Value, (failure, kind, count): (&str, &str, u8)) {
     let Some(row) = row(audit, failure) else { return };
     let records = row["records"].as_str().unwrap();
-    // This condition of a row rules out timeouts, by which followers leave the ISR.
-    let condition = if records.starts_with(WHILE_IN_SYNC) {
-        ",timeout=0"
-    } else {
-        ""
-    };
     let is_safe = records.starts_with("safe") && !records.contains("except for the bug");
     if !is_safe && row["lost_by"] != kind {
         return;
     }
+    // The condition of a row rules out timeouts, by which followers leave the ISR.
+    let has_condition = records.starts_with(WHILE_IN_SYNC) || failure == "broker";
+    let condition = if has_condition { ",timeout=0" } else { "" };
 
     let line = format!("explore {cluster} --faults {kind}={count}{condition}");
     let is_lost = json(folder, &line)["answer"] == "LOST";
-    assert_eq!(is_lost, !is_safe, "{line}: the audit says `{records}`");
+    let has_other_condition = is_safe && !has_condition && !["safe", "safe, and readable"].contains(&records);
+    assert!(
+        is_lost != is_safe || has_other_condition,
+        "{line}: the audit says `{records}`"
+    );
     assert!(!is_lost || failure != "broker" || audit["answer"] != "safe", "{line}");
 }
 
@@ -221,6 +229,7 @@ fn no_row_is_safe_where_a_search_loses_a_record() {
 #[ignore = "slow"]
 fn no_row_of_many_clusters_is_safe_where_a_search_loses_a_record() {
     let one = ["kill", "power", "wipe"].map(|kind| ("broker", kind, 1));
+    let lag = ["kill", "power"].map(|kind| ("lag-then-leader", kind, 1));
     let two = ["kill", "power", "wipe"].map(|kind| ("two-brokers", kind, 2));
-    check_clusters(24, &[one, two].concat());
+    check_clusters(24, &[&one[..], &lag, &two].concat());
 }

@@ -166,7 +166,7 @@ fn table(audited: &AuditReport<'_>, table: &Table) -> Value {
             "writes": writes,
             "wait_s": wait,
             "wait_after_crash_s": parts(row.effect.writes_after_crash).1,
-            "records": table.fate(&audited.layout.cluster, &audited.survival.bugs, row.failure, &row.effect),
+            "records": table.fate(&audited.layout.cluster, &audited.survival, row.failure, &row.effect),
             "lost_by": records.lost_by.map(|kind| kind.name()),
             "cause": row.effect.cause().map(|cause| cause.to_string()),
             "only_there": records.are_only_there,

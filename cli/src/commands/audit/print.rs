@@ -86,7 +86,7 @@ fn failures(audited: &AuditReport<'_>, tables_max: usize) -> Vec<Line> {
                 table.settings()
             )));
         }
-        lines.extend(table.lines(cluster, &survival.bugs));
+        lines.extend(table.lines(cluster, survival));
         lines.extend(in_a_row(audited, table));
     }
     lines.push(Line::Bare(String::new()));

@@ -131,8 +131,7 @@ impl AuditReport<'_> {
     /// Returns the sentences of the verdict. The first one begins with its word, and gives the reason for it.
     pub(super) fn summary(&self) -> Vec<String> {
         let verdict = self.judge();
-        let is_conditional = verdict == Verdict::Safe && self.survival.depends_on_followers();
-        let (word, of_failures) = if is_conditional {
+        let (word, of_failures) = if verdict == Verdict::Safe {
             (
                 format!("{verdict} {WHILE_IN_SYNC}"),
                 self.survival.verdict_without_condition(),

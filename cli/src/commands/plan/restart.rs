@@ -6,10 +6,10 @@ use models::rules::{ControlPlane, release_named};
 use scenarios::diagnosis::answer::Verdict;
 use scenarios::diagnosis::answer::text::Line;
 use serde_json::{Value, json};
-use sim_advisor::plan::Layout;
 use sim_advisor::plan::restart::{
     Change, Plan, Proof, Reason, Request, fewest_in_sync, plan, prove, triggered_defects,
 };
+use sim_advisor::plan::{Layout, Partition};
 use sim_core::words::{counted, grouped, truncated_list};
 use sim_tools::coverage::Condition;
 
@@ -104,6 +104,16 @@ fn judge(layout: &Layout, plan: &Plan, proof: &Proof, doubt: Option<&str>) -> (V
         let summary =
             format!("in every order, {blocked} of {all} would refuse writes or keep too few replicas in sync");
         return (Verdict::NotSafe, summary);
+    }
+    // A start of several brokers can elect a replica that lacks records, so their order is not for this plan to decide.
+    let mut stopped = layout.partitions.iter().filter(|one| one.leader.is_none());
+    let is_refusing = |one: &&Partition| one.isr.len() < one.min_isr.min(one.replicas.len());
+    if let Some(first) = stopped.next().or(layout.partitions.iter().find(is_refusing)) {
+        let summary = format!(
+            "{} accepts no writes. Follow `sim plan recover` first, and then ask again",
+            first.name
+        );
+        return (Verdict::Outage, summary);
     }
     if !proof.holds() {
         let summary = "in the simulation, writes were refused or replicas did not return to the ISR";
@@ -210,10 +220,6 @@ fn print_commands(out: &mut Output, preset: &str) {
 
 /// Prints the conditions for the first round.
 fn print_conditions(out: &mut Output, layout: &Layout, plan: &Plan) {
-    let starts_several = plan.rounds.first().is_some_and(|round| round.start.len() > 1);
-    if starts_several && layout.partitions.iter().any(|one| one.leader.is_none()) {
-        out.line("Some partitions have no leader: `sim plan recover` says which broker to start first.");
-    }
     let moving = layout.partitions.iter().filter(|one| one.is_moving);
     let moving: Vec<&String> = moving.map(|one| &one.name).collect();
     if !moving.is_empty() {

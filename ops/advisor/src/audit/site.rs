@@ -161,7 +161,13 @@ impl Site<'_> {
         }
         for (cut, in_sync) in self.cuts(trial) {
             // A follower that has all records does not lag, so the first write makes the ISR shrink, and may time out meanwhile.
-            let stalled = trial.produce(format!("stalled-{in_sync}"), Acks::All);
+            // Below `min.insync.replicas`, only a write without `acks=all` does that, and none with `acks=0` counts as lost.
+            let acks = if trial.accepts_writes(in_sync + 1) {
+                Acks::All
+            } else {
+                Acks::None
+            };
+            let stalled = trial.produce(format!("stalled-{in_sync}"), acks);
             script.extend([cut, stalled, settle(Some(format!("cut-{in_sync}")))]);
             script.extend(trial.write(in_sync, format!("on-{in_sync}-replicas")));
         }

@@ -62,11 +62,6 @@ impl Survival {
             .chain(bugs.map(|bug| Some(&bug.cause)))
     }
 
-    /// Whether a row that is safe now would lose records once followers lag.
-    pub fn depends_on_followers(&self) -> bool {
-        self.tables.iter().any(Table::depends_on_followers)
-    }
-
     /// Whether one broker or one rack has the majority of the voters. No trial takes their disks.
     pub fn has_untried_disks(&self) -> bool {
         self.single_failures().any(|row| row.effect.records.lack_quorum)

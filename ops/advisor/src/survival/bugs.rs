@@ -28,7 +28,7 @@ pub(super) fn searchable(trial: &Trial<'_>, faults: Faults) -> Scenario {
 
 /// Whether a loss needs the failure of only one broker.
 pub(super) fn needs_one_broker(loss: &Outcome) -> bool {
-    loss.faults.kill + loss.faults.power < 2
+    loss.faults.kill + loss.faults.power + loss.faults.wipe < 2
 }
 
 /// Returns the run of a loss that a search has found.

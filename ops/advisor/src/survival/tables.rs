@@ -30,14 +30,6 @@ pub struct Row {
     pub(super) by_partition: BTreeMap<usize, Effect>,
 }
 
-impl Table {
-    /// Whether one failure loses records once followers have left the ISR.
-    pub(super) fn depends_on_followers(&self) -> bool {
-        let has_lag = |row: &&Row| matches!(row.failure, Failure::LagThenLeader | Failure::LinkThenRack);
-        self.rows.iter().filter(has_lag).any(|row| row.effect.loses())
-    }
-}
-
 /// Why a row calls for advice, the most urgent first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Concern {

@@ -14,7 +14,7 @@ use super::{Advice, Cluster, Effect, Failure, Reassignment, Row, Survival, Table
 use crate::audit::{Condition, FailureDomain, FaultKind};
 
 const NAMES_MAX: usize = 3;
-/// The condition of each all-clear that followers outside the ISR would overturn.
+/// The condition of each all-clear for brokers and racks. Once followers have left the ISR, fewer failures can lose a record.
 pub const WHILE_IN_SYNC: &str = "while the followers are in sync";
 /// The widths of the three columns, which fill 100 with their margins.
 const WIDTHS: [usize; 3] = [30, 13, 51];
@@ -86,7 +86,7 @@ impl Effect {
         }
     }
 
-    pub(super) fn loses(&self) -> bool {
+    fn loses(&self) -> bool {
         self.records.are_only_there || self.records.lost_by.is_some()
     }
 
@@ -185,41 +185,38 @@ impl Table {
         Line::Bare(format!("  {label:first$}  {writes:second$}  {fate}"))
     }
 
-    /// Says what a failure does to the records, with each condition on which they are safe. `bugs` lose records before the
-    /// cluster has settled.
-    pub fn fate(&self, cluster: &Cluster, bugs: &[Outcome], failure: Failure, effect: &Effect) -> String {
+    /// Says what a failure does to the records, with each condition on which they are safe.
+    pub fn fate(&self, cluster: &Cluster, survival: &Survival, failure: Failure, effect: &Effect) -> String {
         let is_kept = effect.records.lost_by.is_none();
         if failure.is_restart() && is_kept && cluster.has_combined_nodes() {
             // The trial of a restart keeps the metadata log, which a combined node has on the same disk.
             return "safe with persistent disks; not tried with ephemeral".to_owned();
         }
 
-        // If followers lag, two brokers can be the whole ISR, even where the leader alone accepts no write.
-        let is_conditional = match failure {
-            Failure::Broker | Failure::Rack => self.depends_on_followers(),
-            Failure::TwoBrokers => true,
-            _ => false,
-        };
-        let safe = if is_conditional {
-            &format!("safe {WHILE_IN_SYNC}")
-        } else {
-            "safe"
+        let safe = match failure {
+            Failure::Broker | Failure::TwoBrokers | Failure::Rack => &format!("safe {WHILE_IN_SYNC}"),
+            // In these trials, the followers keep their sessions, and no message is late.
+            Failure::LagThenLeader | Failure::LinkThenRack if self.condition.is_unclean => {
+                "safe unless the followers are fenced, too"
+            }
+            Failure::LagThenLeader | Failure::LinkThenRack if !survival.races.is_empty() => "safe except in a race",
+            _ => "safe",
         };
         let fate = effect.fate(failure, &self.condition, safe);
 
         let is_enough_for = |bug| failure == Failure::TwoBrokers || failure.faults().is_some() && needs_one_broker(bug);
-        if is_kept && bugs.iter().any(is_enough_for) {
+        if is_kept && survival.bugs.iter().any(is_enough_for) {
             return format!("{fate}, except for the bug below");
         }
         fate
     }
 
-    pub fn lines(&self, cluster: &Cluster, bugs: &[Outcome]) -> Vec<Line> {
+    pub fn lines(&self, cluster: &Cluster, survival: &Survival) -> Vec<Line> {
         let [first, ..] = WIDTHS;
         let mut lines = vec![Self::line("what fails", "writes", self.records())];
         for row in &self.rows {
             let of = |label: &str, effect: &Effect| {
-                let fate = self.fate(cluster, bugs, row.failure, effect);
+                let fate = self.fate(cluster, survival, row.failure, effect);
                 // With `acks=0`, a producer gets no error, so it does not retry.
                 let verb = if self.condition.acks == Acks::None {
                     "lost"
@@ -272,17 +269,12 @@ impl Table {
 impl Survival {
     /// Answers for the records and for the writes. A loss by one broker or rack comes first, and else the all-clear for them.
     pub fn verdict(&self) -> Vec<String> {
-        if self.depends_on_followers() {
-            self.sentences(&format!("{WHILE_IN_SYNC}, "))
-        } else {
-            self.verdict_without_condition()
-        }
+        self.sentences(&format!("{WHILE_IN_SYNC}, "))
     }
 
     /// Like [`Self::verdict`], for a text that has stated [`WHILE_IN_SYNC`] already.
     pub fn verdict_without_condition(&self) -> Vec<String> {
-        let has_acks_all = self.tables.iter().all(|table| table.condition.acks == Acks::All);
-        self.sentences(if has_acks_all { "with acks=all, " } else { "" })
+        self.sentences("with acks=all, ")
     }
 
     /// `condition` opens the sentence about the failures that lose no record.

@@ -96,6 +96,7 @@ const SILENT_ZOOKEEPER: &str = "ZooKeeper may be down, because a broker has not 
 #[derive(Clone, Debug, Serialize)]
 pub struct Answer {
     /// The worst verdict of the quorum, a node or a partition. It is `Healthy` only if `unproven` is empty.
+    #[serde(rename = "answer")]
     pub verdict: Verdict,
     /// The evidence that `Healthy` needs and the files lack, each with the way to get it.
     pub unproven: Vec<String>,
