@@ -839,3 +839,14 @@ fn a_leader_that_has_not_recovered_yet_returns_by_a_clean_election() {
 fn a_controller_that_waits_for_the_quorum_is_not_called_missing() {
     assert_says(&blackout("reformatted-leader"), &["missing or still starting"], &[]);
 }
+
+#[test]
+fn the_repair_of_a_segment_copies_it_first() {
+    let answers = BLACKOUTS.keys().map(|name| blackout(name).text(usize::MAX));
+    let text = answers.collect::<String>();
+    let repairs = Vec::from_iter(text.lines().filter(|line| line.contains("mv $f.new $f.log")));
+    assert!(!repairs.is_empty());
+    for line in repairs {
+        assert!(line.contains("mkdir $to && cp -a $f.* $to/ && (head"), "{line}");
+    }
+}

@@ -109,7 +109,11 @@ impl<'h> PartitionHealth<'h> {
             }
         }
         let waited_for = self.down(&state.adding);
-        if judge::never_completes(state, &self.entry.history.release.rules().features) {
+        // Only newer releases leave a reassignment stuck, so the guess of an older one from a table must not hide that.
+        let release = &self.entry.history.release;
+        let of_newest = release.known().is_none().then(|| release.rules_of(release.preset()));
+        let mut possible = of_newest.into_iter().chain([release.rules()]);
+        if possible.any(|rules| judge::never_completes(state, &rules.features)) {
             all.push(Condition::Endless);
         } else if !waited_for.is_empty() {
             all.push(Condition::Waiting(waited_for));
