@@ -9,15 +9,15 @@ use crate::folder::Folder;
 #[test]
 fn commands_for_tables_take_the_files_of_a_cluster() {
     let folder = Folder::with_scenarios();
-    for (line, expected) in [
-        ("audit incident --max-faults 1", "clicks"),
-        ("plan restart incident", "Not known: whether the quorum works"),
-        ("new scenario real --from incident", "3 brokers, 2 topics"),
-        ("whence incident", "broker 1 truncates offsets 15 to 39 of clicks-0"),
+    for (line, code, expected) in [
+        ("audit incident --max-faults 1", 3, "clicks"),
+        ("plan restart incident", 3, "Not known: whether the quorum works"),
+        ("new scenario real --from incident", 0, "3 brokers, 2 topics"),
+        ("whence incident", 0, "broker 1 truncates offsets 15 to 39 of clicks-0"),
     ] {
         let ran = folder.line(line);
         assert!(
-            ran.code == 0 && ran.stdout.contains(expected),
+            ran.code == code && ran.stdout.contains(expected),
             "{line}\n{}{}",
             ran.stdout,
             ran.stderr
@@ -172,8 +172,9 @@ fn no_adviser_contradicts_the_autopsy() {
     let audited = folder.line("audit retention --max-faults 1 --racks 1=a,2=a,3=b");
     let said = Vec::from_iter(audited.stdout.split_whitespace()).join(" ");
     for words in [
-        "verdict The loss of rack a stops the writes",
-        "The loss of a leader whose followers lag",
+        "verdict LOST: a cut between the racks",
+        "The loss of rack a stops the writes",
+        "followers lag, then the leader stop unavailable, and LOST",
         "After the loss of rack a, the quorum has no majority",
         "cause the leader alone satisfies",
     ] {

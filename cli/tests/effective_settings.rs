@@ -425,7 +425,7 @@ fn input_that_can_make_an_audit_wrong_has_exit_code_3() {
     ] {
         let folder = Folder::new();
         folder.write("cluster.yaml", &text);
-        let ran = folder.line("audit cluster.yaml --max-faults 1 --format json");
+        let ran = folder.line("audit cluster.yaml --max-faults 1 --fail-on new --format json");
         assert_eq!(ran.code, code, "{text}\n{}", ran.stderr);
         has(&ran.stdout, &[in_json]);
     }

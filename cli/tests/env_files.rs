@@ -125,7 +125,9 @@ fn the_answer_names_mounted_settings_that_were_not_read() {
     ] {
         let made = in_docker(&folder, &format!("{command} compose.yml"));
         assert!(
-            made.stdout.contains("without ../server.properties, which was not read"),
+            Vec::from_iter(made.stdout.split_whitespace())
+                .join(" ")
+                .contains("without ../server.properties, which was not read"),
             "{made:?}"
         );
     }

@@ -149,7 +149,11 @@ fn the_examples_are_built_in_unless_the_user_has_that_name() {
         assert!(ran.stdout.starts_with("digraph"), "{}: {}", example.name(), ran.stderr);
     }
     let autopsy = folder.line("autopsy example-outage");
-    assert!(autopsy.stdout.starts_with("clicks-0 has lost offsets 15 to 39"));
+    assert!(
+        autopsy
+            .stdout
+            .starts_with("verdict    lost\nclicks-0 has lost offsets 15 to 39")
+    );
     std::fs::rename(folder.path().join("out/example-outage"), folder.path().join("rollback")).unwrap();
     assert!(folder.line("audit rollback --max-faults 1").stdout.contains("clicks"));
 }

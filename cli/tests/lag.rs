@@ -60,7 +60,11 @@ fn a_consumer_without_membership_works_while_its_offsets_grow() {
     folder.write("assigned.txt", tables(&[10, 20, 30, 40]));
     let ran = folder.line("lag assigned.txt");
     assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
-    assert!(ran.stdout.starts_with("shop   OK"), "{}", ran.stdout);
+    assert!(
+        ran.stdout.starts_with("verdict    PASSED") && ran.stdout.contains("\nshop   OK"),
+        "{}",
+        ran.stdout
+    );
     folder.write("stopped.txt", tables(&[10, 20, 20, 20, 20]));
     let ran = folder.line("lag stopped.txt");
     assert!(ran.code == 1 && ran.stdout.contains("STOP"), "{}", ran.stdout);

@@ -43,7 +43,7 @@ fn an_audit_of_a_thousand_partitions_tries_each_condition_once() {
         ));
     }
     folder.write("table.txt", table);
-    let ran = folder.line("audit table.txt --min-isr 2");
+    let ran = folder.line("audit table.txt --release 4.4 --min-isr 2");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     assert_eq!(ran.stdout.matches("what fails").count(), 2, "{}", ran.stdout);
     assert!(ran.stdout.contains("12 brokers, 1,000 partitions"), "{}", ran.stdout);
@@ -209,7 +209,7 @@ fn an_audit_reduces_a_scenario_that_is_too_large_to_run() {
     );
     let ran = folder.line("audit large.ron --max-faults 1");
     assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
-    let first = "verdict    With acks=all, no record is lost if one broker fails";
+    let first = "verdict    safe while the followers are in sync: with acks=all, no record is lost";
     assert!(ran.stdout.starts_with(first), "{}", ran.stdout);
     assert!(ran.stdout.contains("300 brokers, 10,000 partitions"), "{}", ran.stdout);
 }

@@ -335,7 +335,7 @@ fn trials_end_although_followers_never_wait() {
         "table.txt",
         "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3",
     );
-    for command in ["audit table.txt --max-faults 1", "plan restart table.txt"] {
+    for command in ["audit table.txt --release 4.4 --max-faults 1", "plan restart table.txt"] {
         let ran = folder.line(&format!("{command} --set replica.fetch.wait.max.ms=0"));
         assert_eq!(
             (ran.code, ran.stdout),

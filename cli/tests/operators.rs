@@ -14,10 +14,16 @@ fn run(files: &[&str], line: &str) -> Ran {
     folder.line(line)
 }
 
+/// Returns the verdict of an audit in one line.
+fn verdict(ran: &Ran) -> String {
+    let (verdict, _) = ran.stdout.split_once("\ncluster ").unwrap();
+    Vec::from_iter(verdict.split_whitespace()).join(" ")
+}
+
 #[test]
 fn storage_that_does_not_survive_a_pod_stands_in_the_first_line() {
     let ran = run(&["ephemeral.yaml"], "audit ephemeral.yaml --max-faults 1");
-    let first = ran.stdout.lines().next().unwrap();
+    let first = verdict(&ran);
     assert!(
         ran.code == 3 && first.contains("ephemeral storage of shop-broker-0") && first.contains("shop-controller-5"),
         "{ran:?}"
@@ -30,9 +36,11 @@ fn the_audit_counts_the_internal_topics_that_the_settings_imply() {
         &["one-copy-of-offsets.yaml"],
         "audit one-copy-of-offsets.yaml --max-faults 1",
     );
-    let first = ran.stdout.lines().next().unwrap();
+    let first = verdict(&ran);
     assert!(
-        ran.code == 0 && first.contains("The loss of one broker can lose") && first.contains("__consumer_offsets-"),
+        ran.code == 1
+            && first.contains("LOST: the loss of one broker can lose")
+            && first.contains("__consumer_offsets-"),
         "{ran:?}"
     );
 }

@@ -134,7 +134,7 @@ fn a_restart_in_an_outage_leaves_the_order_of_the_starts_to_the_recovery() {
 fn a_recovery_names_brokers_and_partitions_although_all_have_a_leader() {
     let folder = Folder::new();
     folder.write("short.txt", OUTAGE.replace("none", "3"));
-    let expected = "all partitions have a leader\n\
+    let expected = "verdict    OUTAGE: all partitions have a leader, but not all accept writes\n\
         Writes with acks=all fail until more replicas are in sync: orders-0, orders-1.\n";
     let plan = folder.line("plan recover short.txt").stdout;
     assert!(plan.starts_with(expected), "{plan}");

@@ -35,8 +35,9 @@ fn folder() -> Folder {
 #[track_caller]
 fn check_audit(folder: &Folder, args: &str, expected: Expect) -> Value {
     let ran = folder.line(&format!("audit {args} --max-faults 1 --faults kill --format json"));
-    assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
+    assert_eq!(ran.stderr, "");
     let json: Value = serde_json::from_str(&ran.stdout).unwrap();
+    assert_eq!(ran.code == 0, json["answer"] == "safe", "{json}");
     let lines = json["summary"].as_array().unwrap().iter();
     expected.assert_eq(
         &lines
@@ -68,9 +69,9 @@ fn a_site_with_the_majority_of_the_voters_must_not_fail() {
         &folder(),
         "two-sites.ron",
         expect![[r#"
+            LOST: a cut between the racks, and then the loss of one rack, can lose acknowledged records.
+            While the followers are in sync, no record is lost if one broker or one rack fails.
             The loss of rack east stops the writes.
-            A cut between the racks, and then the loss of one rack, can lose acknowledged records.
-            While no follower lags, no record is lost if one broker or one rack fails.
             After the loss of rack east, the quorum has no majority, so no leader is elected. If those disks do not return, the metadata can be lost, which was not tried.
         "#]],
     );
@@ -86,16 +87,16 @@ fn with_a_witness_any_site_may_fail() {
         &folder(),
         "witness.ron",
         expect![[r#"
-            A cut between the racks, and then the loss of one rack, can lose acknowledged records.
-            While no follower lags, no record is lost if one broker or one rack fails, and writes go on after 11 seconds, or about 30 after a power loss.
+            LOST: a cut between the racks, and then the loss of one rack, can lose acknowledged records.
+            While the followers are in sync, no record is lost if one broker or one rack fails, and writes go on after 11 seconds, or about 30 after a power loss.
         "#]],
     );
     check_audit(
         &folder(),
         "zookeeper.ron",
         expect![[r#"
-            A cut between the racks, and then the loss of one rack, can lose acknowledged records.
-            While no follower lags, no record is lost if one broker or one rack crashes or stays down, and writes go on after 19 seconds, or about 30 after a power loss.
+            LOST: a cut between the racks, and then the loss of one rack, can lose acknowledged records.
+            While the followers are in sync, no record is lost if one broker or one rack crashes or stays down, and writes go on after 19 seconds, or about 30 after a power loss.
             A broker that loses its power or its disk, and is back within seconds, can lose records (known bug lossy-restart).
         "#]],
     );
@@ -108,9 +109,9 @@ fn a_site_without_brokers_can_have_the_majority() {
         &folder(),
         &format!("table.txt {voters}"),
         expect![[r#"
-            With acks=all, no record is lost if one broker or one rack crashes or stays down, and writes go on after 19 seconds, or about 30 after a power loss.
+            LOST: a broker that loses its power or its disk, and is back within seconds, can lose records (known bug lossy-restart).
+            While the followers are in sync, no record is lost if one broker or one rack crashes or stays down, and writes go on after 19 seconds, or about 30 after a power loss.
             After the loss of rack d, the quorum has no majority, so no leader is elected. If those disks do not return, the metadata can be lost, which was not tried.
-            A broker that loses its power or its disk, and is back within seconds, can lose records (known bug lossy-restart).
         "#]],
     );
 }
@@ -121,16 +122,16 @@ fn a_site_is_not_called_safe_without_naming_the_voters_that_the_input_lacks() {
         &folder(),
         "three-sites.ron",
         expect![[r#"
-            With acks=all, no record is lost if one broker or one rack fails, and writes go on after 10 seconds, or about 30 after a power loss.
+            safe while the followers are in sync: with acks=all, no record is lost if one broker or one rack fails, and writes go on after 10 seconds, or about 30 after a power loss.
             This assumes that a majority of the voters survives: the input shows no rack of controller 101.
         "#]],
     );
     assert!(json["assumption"].as_str().unwrap().contains("controller 101"));
     let json = check_audit(
         &folder(),
-        "table.txt --racks 1=a,2=b,3=c",
+        "table.txt --release 4.4 --racks 1=a,2=b,3=c",
         expect![[r#"
-            With acks=all, no record is lost if one broker or one rack fails, and writes go on after 10 seconds, or about 30 after a power loss.
+            safe while the followers are in sync: with acks=all, no record is lost if one broker or one rack fails, and writes go on after 10 seconds, or about 30 after a power loss.
             This assumes that a majority of the voters survives: the input does not show where they run.
         "#]],
     );
@@ -146,11 +147,12 @@ fn combined_nodes_that_are_down_count_against_the_majority() {
         &folder,
         "one-down.txt --voters 1,2,3",
         expect![[r#"
-            Writes work now, but replicas are out of sync.
+            INCONCLUSIVE: one failure can take the disks of a majority of the voters.
+            While the followers are in sync, no record is lost if one broker fails.
             The loss of broker 1 or 2 stops the writes.
             The loss of a leader whose followers lag can lose acknowledged records.
-            While no follower lags, no record is lost if one broker fails.
             After the loss of broker 1 or 2, the quorum has no majority, so no leader is elected. If those disks do not return, the metadata can be lost, which was not tried.
+            Writes work now, but replicas are out of sync.
         "#]],
     );
     folder.write("two-down.txt", table.replace("Isr: 1,2,3", "Isr: 1"));
@@ -158,7 +160,7 @@ fn combined_nodes_that_are_down_count_against_the_majority() {
         &folder,
         "two-down.txt --voters 1,2,3",
         expect![[r#"
-            The quorum is lost: 2 of the 3 voters are down, so no leader is elected.
+            OUTAGE: the quorum is lost: 2 of the 3 voters are down, so no leader is elected.
         "#]],
     );
 }
@@ -312,7 +314,9 @@ fn a_voter_is_removed_only_with_its_own_directory_id() {
 fn an_audit_suggests_only_the_flags_that_are_missing() {
     let folder = folder();
     let hint = |flags: &str| {
-        let ran = folder.line(&format!("audit table.txt --max-faults 1 --faults kill {flags}"));
+        let ran = folder.line(&format!(
+            "audit table.txt --release 4.4 --max-faults 1 --faults kill {flags}"
+        ));
 
         ["`--racks", "`--voters"].map(|flag| ran.stdout.contains(flag))
     };
@@ -333,9 +337,10 @@ fn a_cluster_without_topics_gets_no_verdict() {
         assert!(ran.code == 4 && ran.stderr.contains("has no topic"), "{}", ran.stderr);
     }
     let ran = folder.line("audit empty.ron --max-faults 1");
-    assert_eq!(ran.code, 0);
+    assert_eq!(ran.code, 1);
     assert!(
-        ran.stdout.starts_with("verdict    The loss of one broker can lose")
+        ran.stdout
+            .starts_with("verdict    LOST: the loss of one broker can lose")
             && ran.stdout.contains("no leader can be replaced"),
         "{}",
         ran.stdout

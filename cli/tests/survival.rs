@@ -67,7 +67,7 @@ fn one_crash_loses_a_record_without_acks_all() {
             audit["summary"][0]
                 .as_str()
                 .unwrap()
-                .starts_with("The crash of one broker can lose")
+                .starts_with("LOST: the crash of one broker can lose")
         );
         assert_eq!(
             audit["groups"][0]["answers"][2]["faults"],
@@ -90,12 +90,12 @@ fn a_flushed_record_survives_a_power_loss_but_not_its_disk() {
 fn one_of_two_sites_alone_satisfies_a_minimum_of_two() {
     let folder = folder();
     let phrases = [
-        "verdict A cut between the racks",
+        "verdict LOST: a cut between the racks",
         "one rack alone satisfies",
         "--set min.insync.replicas=3",
         "Writes stop while a rack is down",
     ];
-    says(&folder, "audit two-sites.ron --max-faults 1 --faults kill", 0, &phrases);
+    says(&folder, "audit two-sites.ron --max-faults 1 --faults kill", 1, &phrases);
     says(&folder, "replay out/orders-0-link-then-rack.trace.ron", 0, &["LOST"]);
 }
 
@@ -145,8 +145,8 @@ fn a_reassignment_names_its_partitions_at_risk() {
     ];
     says(
         &folder,
-        "audit orders.txt --racks 3 --reassignment plan.json",
-        0,
+        "audit orders.txt --racks 3 --release 4.4 --reassignment plan.json",
+        1,
         &phrases,
     );
     says(
@@ -165,7 +165,7 @@ fn a_single_replica_has_records_to_lose_even_if_it_is_internal_or_refuses_writes
         says(
             &folder,
             &format!("audit {input}"),
-            0,
+            1,
             &["a rolling restart stop safe with persistent disks, LOST"],
         );
     }
@@ -177,7 +177,7 @@ fn the_writes_of_an_internal_topic_wait_like_any_other() {
     folder.write("offsets.txt", ORDERS.replace("orders", "__consumer_offsets"));
     says(
         &folder,
-        "audit offsets.txt --faults kill",
+        "audit offsets.txt --release 4.4 --faults kill",
         0,
         &["its disk wait 10-30 s"],
     );
@@ -189,7 +189,7 @@ fn two_combined_nodes_lose_their_majority_in_a_rolling_restart() {
     says(
         &folder(),
         line,
-        0,
+        3,
         &["the quorum has no majority", "a rolling restart stop"],
     );
 }
@@ -204,8 +204,8 @@ fn a_reassignment_below_the_minimum_is_blamed_for_the_refused_writes() {
     says(
         &folder,
         "audit orders.txt --release 3.6 --reassignment plan.json --faults kill",
-        0,
-        &["verdict This reassignment stops the writes"],
+        1,
+        &["verdict NOT SAFE: this reassignment stops the writes"],
     );
 }
 
@@ -222,7 +222,7 @@ fn new_replicas_can_raise_the_effective_minimum_while_they_copy() {
         ("single.txt", "Writes with acks=all to ledger-0 fail until"),
     ] {
         let line = format!("audit {file} --release 4.4 --reassignment plan.json --faults kill");
-        says(&folder, &line, 0, &[writes]);
+        says(&folder, &line, 1, &[writes]);
     }
 }
 
@@ -262,7 +262,7 @@ fn a_quorum_can_have_combined_and_separate_nodes() {
     says(
         &folder,
         "audit compose.yml --faults kill",
-        0,
+        1,
         &["3 brokers", "2 of 3 controllers"],
     );
 }
@@ -301,7 +301,15 @@ fn a_question_can_name_its_brokers_and_partitions() {
 #[test]
 fn a_verdict_does_not_take_back_the_loss_with_lagging_followers() {
     let line = "audit tour --set min.insync.replicas=1 --faults kill";
-    says(&folder(), line, 0, &["While no follower lags, no record is lost"]);
+    says(
+        &folder(),
+        line,
+        0,
+        &[
+            "verdict safe while the followers are in sync",
+            "whose followers lag can lose",
+        ],
+    );
 }
 
 #[test]
@@ -323,11 +331,11 @@ fn a_reassignment_is_searched_with_the_acks_of_its_producer() {
         "plan.json",
         r#"{"partitions": [{"topic": "orders", "partition": 0, "replicas": [2, 3, 4]}]}"#,
     );
-    let verdict = "verdict While the reassignment runs, orders-0 can lose a record, even without a fault";
+    let verdict = "verdict LOST: while the reassignment runs, orders-0 can lose a record, even without a fault";
     says(
         &folder,
-        "audit orders.txt --set acks=1 --reassignment plan.json --faults kill",
-        0,
+        "audit orders.txt --release 4.4 --set acks=1 --reassignment plan.json --faults kill",
+        1,
         &[verdict, "acks=1"],
     );
 }
@@ -369,30 +377,35 @@ fn a_move_waits_for_a_lagging_replica_that_stays_only_in_some_releases() {
 
 #[test]
 fn the_verdict_has_the_timeout_of_its_release_and_the_likeliest_cause() {
-    for (flags, phrase) in [
-        ("--release 2.4", "writes go on after 6 seconds"),
+    for (flags, code, phrase) in [
+        ("--release 2.4", 1, "writes go on after 6 seconds"),
         (
             "--release 3.0 --voters 1,2",
-            "verdict The voters count as separate ZooKeeper servers",
+            1,
+            "The voters count as separate ZooKeeper servers",
         ),
         (
             "--set replication.factor=4 --min-isr 3 --racks 2 --voters 101=a,102=a,103=b",
+            3,
             "The loss of one rack stops the writes",
         ),
         (
             "--release 2.2 --set replication.factor=1",
+            1,
             "No failure is needed for that",
         ),
         (
             "--release 3.9.x --set replication.factor=2",
-            "verdict The loss of one broker stops the writes",
+            0,
+            "The loss of one broker stops the writes",
         ),
         (
             "--set replication.factor=1 --set acks=1",
+            1,
             "if its disk loses the only copy",
         ),
     ] {
-        says(&folder(), &format!("audit tour {flags} --faults kill"), 0, &[phrase]);
+        says(&folder(), &format!("audit tour {flags} --faults kill"), code, &[phrase]);
     }
 }
 
@@ -406,7 +419,7 @@ fn a_lagging_replica_hides_neither_a_bug_nor_its_own_removal() {
     says(
         &folder,
         "audit behind.txt --release 2.8 --min-isr 2 --faults kill",
-        0,
+        1,
         &["is back within seconds"],
     );
     folder.write(
@@ -425,7 +438,7 @@ fn a_partition_that_only_stops_is_named_beside_one_that_also_loses_records() {
     says(
         &folder(),
         line,
-        0,
+        1,
         &[
             "records of orders-0.",
             "stops the writes of the partitions that depend on it",
@@ -439,9 +452,9 @@ fn a_cluster_with_a_lagging_replica_is_said_to_work_now() {
     folder.write("behind.txt", ORDERS.replace("Isr: 1,2,3", "Isr: 1,2"));
     says(
         &folder,
-        "audit behind.txt --faults kill",
+        "audit behind.txt --release 4.4 --faults kill",
         0,
-        &["verdict Writes work now"],
+        &["Writes work now"],
     );
 }
 
@@ -458,12 +471,17 @@ fn the_image_of_bitnami_has_one_replica_of_the_offsets_and_keeps_its_data_below_
     environment: {KAFKA_CFG_ZOOKEEPER_CONNECT: 'zookeeper:2181'}
 ",
     );
-    says(&folder, "audit compose.yml", 0, &["verdict The loss of one broker"]);
+    says(
+        &folder,
+        "audit compose.yml",
+        1,
+        &["verdict LOST: the loss of one broker"],
+    );
     folder.write("later.yml", folder.read("compose.yml").replace("2.5.0", "3.1.0"));
     says(
         &folder,
         "audit later.yml --faults kill",
-        0,
+        1,
         &["Kafka 3.1 is modelled as"],
     );
 }
@@ -486,7 +504,7 @@ fn a_cut_loses_records_wherever_the_controller_of_zookeeper_is() {
         says(
             &folder,
             &format!("audit {cluster} --release zk-3.9 --min-isr 1 --faults kill"),
-            0,
+            1,
             &rows,
         );
     }
