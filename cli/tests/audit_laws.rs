@@ -118,7 +118,7 @@ fn all_commands_guess_the_same_release_and_no_elr_without_evidence() {
     let with_id = HEALTHY.replacen("orders", "orders  TopicId: hW8zHcFvQ1a3cQbHk1Yp0A", 1);
     for (table, isr, preset) in [
         (HEALTHY, "Isr: 1,2,3", "zk-2.5"),
-        (&with_id, "Isr: 1,2,3", "zk-3.9"),
+        (&with_id, "Isr: 1,2,3", "zk-2.8"),
         (&with_id, "Isr: 1,2,3  Elr: N/A  LastKnownElr: N/A", "zk-3.9"),
         (&with_id, "Isr: 1,2,3  Elr:   LastKnownElr: ", "kraft-3.9"),
         (&with_id, "Isr: 1  Elr: 2  LastKnownElr: ", models::rules::NEWEST),

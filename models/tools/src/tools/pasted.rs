@@ -87,7 +87,8 @@ pub struct Coverage {
 pub fn guess_release(dialect: Option<Dialect>, plane: Option<ControlPlane>) -> &'static str {
     match (plane, dialect) {
         (Some(ControlPlane::ZooKeeper) | None, Some(Dialect::Zk2_5)) => "zk-2.5",
-        (Some(ControlPlane::ZooKeeper), _) | (None, Some(Dialect::Zk3_9 | Dialect::Kraft3_7)) => NEWEST_WITH_ZOOKEEPER,
+        (None, Some(Dialect::Kraft3_7)) => "zk-2.8",
+        (Some(ControlPlane::ZooKeeper), _) | (None, Some(Dialect::Zk3_9)) => NEWEST_WITH_ZOOKEEPER,
         (_, Some(Dialect::Kraft4_3)) => NEWEST,
         (_, Some(Dialect::Kraft3_7)) => "kraft-3.7",
         (_, Some(Dialect::Zk2_5 | Dialect::Zk3_9 | Dialect::Kraft3_9) | None) => "kraft-3.9",
