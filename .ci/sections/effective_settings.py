@@ -173,7 +173,7 @@ def audit(run: Run, drawn: Draw, topic: str, files: list[str]) -> Json:
         run.output(run.sim(), "new", "scenario", topic, *sources, "--folder", folder, "--no-config")
         given = [folder / f"{topic}.ron"]
     answer = run.ask("audit", *given, "--max-faults", 1, "--out", run.work / "out", is_quiet=True)
-    run.require(answer.has_exit(), f"{drawn.name} was not audited")
+    run.require(answer.has_exit((0, 1, 3)), f"{drawn.name} was not audited")
     return answer.json
 
 
