@@ -109,7 +109,7 @@ fn a_run_that_ends_in_a_cycle_shrinks_to_a_minimal_one() {
     let loaded = load("cycle.ron", text.as_bytes(), &names()).expect("it is valid");
     let built = build(&loaded.scenario, Some(TimeModel::Free)).expect("it can be simulated");
     let plan = built.plan();
-    let found = explore(plan.config, &plan, 2, &|| false)
+    let found = explore(plan.config, &plan, 5, &|| false)
         .found
         .expect("this seed has a cycle");
     let watch = Watch::new(&settled(plan.config), plan.properties, plan.step_properties).ending(plan.liveness);
