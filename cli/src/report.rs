@@ -20,6 +20,11 @@ pub trait Report {
         WITH_GAPS.iter().any(|start| Self::SCHEMA.starts_with(start))
     }
 
+    /// Whether its verdict names the parts of the input that are not modelled, where they matter. No line above it does then.
+    fn has_gaps_in_verdict(&self) -> bool {
+        self.verdict().is_some() && WITH_GAPS_IN_VERDICT.iter().any(|start| Self::SCHEMA.starts_with(start))
+    }
+
     fn text(&self, out: &mut Output);
 
     /// Returns an object with the keys between `schema` and `exit`.
@@ -46,13 +51,16 @@ const WITH_GAPS: [&str; 10] = [
 ];
 
 /// The answers whose verdict is inconclusive, and names a gap, if that gap could make it worse.
-const WITH_GAPS_IN_VERDICT: [&str; 6] = [
-    "sim.explore",
-    "sim.check",
-    "sim.run",
-    "sim.steps",
-    "sim.audit",
-    "sim.plan.restart",
+const WITH_GAPS_IN_VERDICT: [&str; 9] = [
+    "sim.test/",
+    "sim.plan.upgrade/",
+    "sim.plan.migration/",
+    "sim.explore/",
+    "sim.check/",
+    "sim.run/",
+    "sim.steps/",
+    "sim.audit/",
+    "sim.plan.restart/",
 ];
 
 /// Prints a report in the format of the output. A report of a command that goes on has no exit code.
@@ -71,9 +79,7 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
     };
     match out.format {
         Format::Human => {
-            if report.verdict().is_some()
-                && WITH_GAPS_IN_VERDICT.contains(&R::SCHEMA.split('/').next().unwrap_or_default())
-            {
+            if report.has_gaps_in_verdict() {
                 out.gaps.clear();
             }
             out.name_gaps("");

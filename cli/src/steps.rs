@@ -2,8 +2,10 @@
 
 use std::path::Path;
 
+use checker::properties::Harm;
 use models::rules::RELEASES;
 use scenarios::builtin;
+use scenarios::diagnosis::gaps::with_open_races;
 use scenarios::diagnosis::unmodelled;
 use sim_cluster::compare::under_preset;
 use sim_core::words::counted;
@@ -99,6 +101,26 @@ pub fn play_showing(
     let mut steps = steps.clone();
     steps.max_memory = settings.search_memory();
     let mut played = steps.play_showing(scenario, STEPS_MAX, show).map_err(CallError)?;
+
+    // A file that denies a loss also denies it for the runs with the races of its release.
+    let denies_loss = [Harm::Lost, Harm::ReadThenGone, Harm::BrokenInvariant]
+        .into_iter()
+        .any(|harm| steps.denies(harm));
+    if played.verdict == Verdict::AsExpected
+        && denies_loss
+        && let Some(opened) = with_open_races(&played.trace.scenario)
+    {
+        let scenario = Scenario {
+            switches: opened.switches,
+            ..scenario.clone()
+        };
+        let with_races = steps.play(&scenario, STEPS_MAX).map_err(CallError)?;
+        // A race adds a step, so a line that must happen at once can become impossible.
+        if with_races.verdict != Verdict::AsExpected && with_races.obstacle.is_none() {
+            played = with_races;
+        }
+    }
+
     // Kafka can have a behaviour that the model lacks, and that does just what the file denies.
     let gaps = unmodelled::hiding(&played.trace.scenario, |harm| steps.denies(harm));
     if played.verdict == Verdict::AsExpected && !gaps.is_empty() {

@@ -87,6 +87,50 @@ fn a_loss_stands_beside_a_setting_that_is_not_modelled() {
     assert!(ran.code == 1 && ran.stdout.contains("LOST"), "{}", ran.stdout);
 }
 
+#[test]
+fn an_accepted_loss_does_not_pass_beside_a_setting_that_is_not_modelled() {
+    let folder = cluster("kraft-4.4", ONE_WRITE);
+    let line = "check cluster.ron --set acks=1 --faults stop=1 --fail-on bug";
+    assert_eq!(folder.line(line).code, 0);
+    assert_inconclusive(
+        &folder,
+        &format!("{line} --set {NO_CONTROLLED_SHUTDOWN}"),
+        NO_CONTROLLED_SHUTDOWN,
+    );
+}
+
+#[test]
+fn the_files_of_ordinary_clusters_have_no_setting_that_withdraws_an_all_clear() {
+    let folder = Folder::new();
+    for file in [
+        "apache-combined.yaml",
+        "bitnami-three.yaml",
+        "broker-4.properties",
+        "broker.env",
+        "confluent-isolated.yaml",
+        "confluent-zookeeper.yaml",
+        "kraft-3.9.properties",
+        "statefulset.yaml",
+        "strimzi-pools.yaml",
+        "strimzi-zookeeper.yaml",
+        "wurstmeister.yml",
+        "zookeeper-2.5.properties",
+    ] {
+        let path = root().join("scenarios/tests/cases/clusters").join(file);
+        let name = file.replace('.', "-");
+        let ran = folder.sim(&["new", "scenario", &name, "--from", path.to_str().unwrap()]);
+        assert_eq!(ran.code, 0, "{file}: {}", ran.stderr);
+
+        let mut scenario: Scenario = ron_options().from_str(&folder.read(&format!("{name}.ron"))).unwrap();
+        (scenario.faults.kill, scenario.faults.stop, scenario.faults.power) = (1, 1, 1);
+        let gaps = scenario.gaps_within_reach(TimeModel::Free);
+        assert!(
+            gaps.is_empty() && hiding(&scenario, |_| true).is_empty(),
+            "{file}: {gaps:?}"
+        );
+    }
+}
+
 // Kafka: `ConfigurationControlManager` compares the new value with the topic's own, and not with the one that it inherits.
 #[test]
 fn giving_a_topic_the_min_isr_that_it_inherits_clears_its_elr() {

@@ -2,12 +2,12 @@
 
 use models::config::TimeModel;
 use sim_formats::build::Refusal;
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{Expectation, FailOn, Scenario};
 
 use super::Question;
 use super::host::Host;
 use super::search::Findings;
-use crate::diagnosis::answer::{Exit, Expected};
+use crate::diagnosis::answer::{Claim, Exit};
 use crate::diagnosis::gaps::{Gap, with_open_races};
 use crate::diagnosis::known;
 
@@ -24,18 +24,19 @@ pub(super) fn ask<D>(question: &Question, host: &dyn Host, search: SearchOf<D>) 
         TimeModel::Clock
     };
     let mut gaps = answer.unmodelled_settings(pace);
-    let is_about_release = !is_about_one_bug(&question.scenario);
-    if is_about_release {
+    // `--fail-on new` accepts the known bugs, so they cannot fail the damage that it has passed.
+    let accepts_bugs = answer.head().is_some() && question.expected.fail_on == FailOn::New;
+    let asks_about_bugs = !is_about_one_bug(&question.scenario) && !accepts_bugs;
+    if asks_about_bugs {
         gaps.extend(answer.unmodelled_behaviour());
     }
 
-    let was_all_clear = answer.is_all_clear();
     answer.withdraw_all_clear(gaps);
-    if is_about_release {
+    if asks_about_bugs {
         answer.withdraw_for_open_bugs();
     }
     answer.withdraw_for_returning_record();
-    if was_all_clear && !answer.is_all_clear() {
+    if findings.exit == Exit::Expected {
         findings.exit = answer.exit();
     }
     Ok(findings)
@@ -73,7 +74,7 @@ fn search_with_races<D>(question: &Question, host: &dyn Host, search: SearchOf<D
 
     let mut closed = search(question, host)?;
     let is_all_clear = closed.answer.is_all_clear();
-    let is_accepted = closed.exit == Exit::Expected && !question.expected.expects_violation();
+    let is_accepted = closed.exit == Exit::Expected && question.expected.claim == Claim::Holds;
     if !is_all_clear && !is_accepted || host.stop().is_some() {
         return Ok(closed);
     }
@@ -88,5 +89,5 @@ fn search_with_races<D>(question: &Question, host: &dyn Host, search: SearchOf<D
 
 /// Whether it is the scenario of a bug in the catalogue. With the fix, it asks only whether that bug is gone.
 fn is_about_one_bug(scenario: &Scenario) -> bool {
-    known::named(&scenario.name).is_some() && Expected::of(scenario, None, None).expects_violation()
+    known::named(&scenario.name).is_some() && matches!(scenario.expect, Expectation::Violates(_))
 }

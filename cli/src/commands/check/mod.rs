@@ -58,6 +58,7 @@ pub fn run(call: &mut Call<'_>, args: &Check) -> CommandResult {
     }
     let mut findings = ask::check(&question, &host).map_err(refuse)?;
     drop(host);
+    call.out.gaps.extend(findings.answer.not_modelled.iter().cloned());
     checkpoint::finish(call, &question, &findings.details.outcome.report);
     let files = Files::save(call, &mut findings, &name)?;
     let searched = CheckReport {

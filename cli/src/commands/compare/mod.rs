@@ -364,6 +364,10 @@ impl Report for CompareReport<'_> {
         !self.answers.is_empty()
     }
 
+    fn has_gaps_in_verdict(&self) -> bool {
+        true
+    }
+
     fn text(&self, out: &mut Output) {
         let CompareReport {
             args,

@@ -117,6 +117,7 @@ fn search(call: &mut Call<'_>, args: &Explore, set: RuleSet, time: Option<Durati
     host.is_quick = limits::is_tour(args) && time.is_none();
     let findings = ask::explore(&set.question, &host).map_err(|problem| refusal(args, &set, *problem))?;
     drop(host);
+    call.out.gaps.extend(findings.answer.not_modelled.iter().cloned());
     Row::save(call, set, findings)
 }
 

@@ -7,6 +7,7 @@ use serde_json::Value;
 use sim_advisor::import::{Files, Form, beside_notes};
 use sim_advisor::plan::rollout::{self, Evidence, Procedure, parse_release};
 use sim_text::input::diagnostic::Kind;
+use sim_tools::coverage::Condition;
 use sim_tools::tools::pasted::has_topics;
 
 use crate::args::{ClusterFiles, Upgrade};
@@ -19,13 +20,25 @@ use crate::report::Report;
 use crate::{input, pasted};
 
 pub fn upgrade(call: &mut Call<'_>, args: &Upgrade) -> CommandResult {
-    let plan = rollout::upgrade(&read(call, &args.cluster)?, args.to);
+    let mut plan = rollout::upgrade(&read(call, &args.cluster)?, args.to);
+    ask_about_gaps(call, &mut plan);
     call.answer(&UpgradePlan(&plan), plan.verdict().exit())
 }
 
 pub fn migration(call: &mut Call<'_>, args: &ClusterFiles) -> CommandResult {
-    let plan = rollout::migration(&read(call, args)?);
+    let mut plan = rollout::migration(&read(call, args)?);
+    ask_about_gaps(call, &mut plan);
     call.answer(&MigrationPlan(&plan), plan.verdict().exit())
+}
+
+/// Both procedures restart each broker, so a setting that can make a clean shutdown worse leaves them open.
+fn ask_about_gaps(call: &Call<'_>, plan: &mut Procedure) {
+    let gaps = call.out.gaps.iter();
+    let within_reach = gaps.filter(|gap| gap.is_within_reach(|condition| condition == Condition::CleanStop));
+    plan.unknown.extend(within_reach.map(|gap| rollout::Unknown {
+        question: format!("the effect of {gap}, which is not modelled"),
+        input: "a scenario without it, if it does not matter".to_owned(),
+    }));
 }
 
 fn read(call: &mut Call<'_>, args: &ClusterFiles) -> Result<Evidence, CallError> {

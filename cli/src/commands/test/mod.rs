@@ -6,9 +6,11 @@ mod servers;
 
 use std::path::Path;
 
+use models::config::TimeModel;
 use scenarios::diagnosis::answer::Exit;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_text::whole_file::{self, Created, WriteError};
+use sim_tools::coverage::why_inconclusive;
 use wire::trial::{Trial, create_topic, is_junit, listeners};
 use wire::{Cluster, Options};
 
@@ -45,6 +47,9 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
         }
         return result.and_then(|report| answer(call, args, &report, &report.junit));
     }
+    let is_met = |condition| scenario.meets(condition, TimeModel::Clock);
+    let not_modelled = why_inconclusive(call.out.gaps.iter().filter(|gap| gap.is_within_reach(is_met)));
+
     // A run cannot be made again, so each one gets a new folder.
     let mut created = Created::default();
     trial.folder = created.numbered_folder(Path::new(call.settings.out()), "test")?;
@@ -68,8 +73,10 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
     if outcome.is_ok() || has_begun {
         created.keep();
     }
+    let mut outcome = outcome.map_err(|why| CallError::io(why.0))?;
+    outcome.verdict.doubts.extend(not_modelled);
     let report = TestReport {
-        outcome: outcome.map_err(|why| CallError::io(why.0))?,
+        outcome,
         folder: trial.folder,
         session,
     };

@@ -5,7 +5,7 @@ use models::config::TimeModel;
 use sim_core::words::labelled_list;
 use sim_tools::coverage::{self, why_inconclusive};
 
-use super::{Answer, Doubt, Extent, Verdict};
+use super::{Answer, Claim, Doubt, Exit, Extent, Verdict};
 use crate::diagnosis::gaps::{Gap, race_behind};
 use crate::diagnosis::known::bug_name;
 use crate::diagnosis::unmodelled::hiding;
@@ -16,16 +16,23 @@ impl Answer {
         matches!(self.verdict(), Verdict::Holds | Verdict::NoneFound)
     }
 
-    /// Makes an all-clear inconclusive, if there is a gap. Damage that was found stands.
+    /// Makes an all-clear inconclusive, if there is a gap. Damage that was found stands, but `--fail-on` no longer passes it, because the
+    /// gap can hide damage with another cause.
     pub fn withdraw_all_clear(&mut self, gaps: impl IntoIterator<Item = coverage::Gap>) {
-        if !self.is_all_clear() {
+        let is_accepted = self.expected.claim == Claim::Holds && self.exit() == Exit::Expected;
+        if !self.is_all_clear() && !is_accepted {
             return;
         }
         self.not_modelled = Vec::from_iter(gaps);
         self.not_modelled.sort();
         self.not_modelled.dedup();
         if let Some(why) = why_inconclusive(&self.not_modelled) {
-            self.extent = Extent::Inconclusive(Doubt::NotModelled, format!("nothing was found, but {why}"));
+            let found = if self.head().is_some() {
+                "nothing else"
+            } else {
+                "nothing"
+            };
+            self.extent = Extent::Inconclusive(Doubt::NotModelled, format!("{found} was found, but {why}"));
         }
     }
 
@@ -83,6 +90,16 @@ impl Answer {
             Gap::ClosedRace { .. } | Gap::Unmodelled { .. } | Gap::PartialCommit | Gap::NotRuledOut(_)
         );
         can_withdraw && self.head().is_none()
+    }
+
+    /// Returns the sentence that follows accepted damage, if a gap keeps the answer from passing.
+    pub(super) fn doubt_beside_damage(&self) -> Option<String> {
+        match &self.extent {
+            Extent::Inconclusive(Doubt::NotModelled, why) if self.head().is_some() => {
+                Some(format!("The search for anything else is INCONCLUSIVE: {why}."))
+            }
+            _ => None,
+        }
     }
 
     /// A delay is the verdict only if the scenario names a property about it.

@@ -1,9 +1,12 @@
 //! Words the answers to one question under several releases or settings as a table.
 
+use std::collections::BTreeSet;
+
 use models::rules::plane;
 use sim_core::words::counted;
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::input::wrap;
+use sim_tools::coverage::why_inconclusive;
 
 use super::{COLUMNS_MAX, Line, STORY_LINES_MAX, replay_line, under};
 use crate::diagnosis::answer::{Answer, Cause, Extent, Outcome, Verdict, phrases};
@@ -104,10 +107,9 @@ impl Comparison<'_> {
             return Line::Verdict(Verdict::NotAsExpected, "the expected damage cannot happen".to_owned());
         }
         if self.answers().any(|answer| answer.verdict() == Verdict::Inconclusive) {
-            return Line::Verdict(
-                Verdict::Inconclusive,
-                "not every search has reached a result".to_owned(),
-            );
+            let gaps = BTreeSet::from_iter(self.answers().flat_map(|answer| &answer.not_modelled));
+            let why = why_inconclusive(gaps).unwrap_or_else(|| "not every search has reached a result".to_owned());
+            return Line::Verdict(Verdict::Inconclusive, why);
         }
         // The table with a story is that of the first command, for which scripts expect `none found`.
         let is_proved = !self.has_story && self.answers().all(|answer| answer.verdict() == Verdict::Holds);

@@ -57,6 +57,9 @@ impl Answer {
 
     /// Returns the second line, which answers for the other harms. After a loss, they can wait for the line `also`.
     pub(super) fn other_harms(&self, head: Option<&Outcome>) -> Option<String> {
+        if let Some(doubt) = self.doubt_beside_damage() {
+            return Some(doubt);
+        }
         if let Some(loss) = head.filter(|head| head.is_loss()) {
             return self.after_loss(loss);
         }
