@@ -22,7 +22,8 @@ pub trait Report {
 
     /// Whether its verdict names the parts of the input that are not modelled, where they matter. No line above it does then.
     fn has_gaps_in_verdict(&self) -> bool {
-        self.verdict().is_some() && WITH_GAPS_IN_VERDICT.iter().any(|start| Self::SCHEMA.starts_with(start))
+        let has_no_damage = self.verdict().is_some_and(|verdict| verdict.exit() != Exit::Unexpected);
+        has_no_damage && WITH_GAPS_IN_VERDICT.iter().any(|start| Self::SCHEMA.starts_with(start))
     }
 
     fn text(&self, out: &mut Output);
@@ -50,7 +51,7 @@ const WITH_GAPS: [&str; 10] = [
     "sim.new.scenario/",
 ];
 
-/// The answers whose verdict is inconclusive, and names a gap, if that gap could make it worse.
+/// The answers whose verdict, if it has no damage, is inconclusive and names each gap that could make it worse.
 const WITH_GAPS_IN_VERDICT: [&str; 9] = [
     "sim.test/",
     "sim.plan.upgrade/",

@@ -334,9 +334,8 @@ fn a_default_of_an_old_release_that_is_not_modelled_is_named_where_it_matters() 
     let (fields, _) = RETURNS_FIRST.split_once("script:").unwrap();
     folder.write("script.ron", format!("{fields}{script}"));
     let named = |line: &str| {
-        let text = output(&folder, line);
-        let first = text.lines().next().unwrap();
-        ["controlled.shutdown.enable=false", "delete.topic.enable=false"].map(|gap| first.contains(gap))
+        let text = folder.line(line).stdout;
+        ["controlled.shutdown.enable=false", "delete.topic.enable=false"].map(|gap| text.contains(gap))
     };
     for file in ["notes.sh", "script.ron"] {
         assert_eq!(named(&format!("run {file} --release zk-0.8.1")), [true, true]);

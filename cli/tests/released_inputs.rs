@@ -80,7 +80,7 @@ fn a_timed_run_takes_each_value_of_each_released_switch_and_names_those_that_it_
             chosen.map(|word| format!(" --set {word}")).collect()
         };
         succeeds(&folder, &format!("run zookeeper.ron{}", flags(true)));
-        let ran = succeeds(&folder, &format!("run kraft.ron --format json{}", flags(false)));
+        let ran = folder.line(&format!("run kraft.ron --format json{}", flags(false)));
         let answer: Value = serde_json::from_str(&ran.stdout).unwrap();
         let gaps = answer["not_modelled"].as_array().into_iter().flatten();
         let gaps: BTreeSet<String> = gaps.map(|gap| gap["name"].as_str().unwrap().to_owned()).collect();
@@ -89,6 +89,7 @@ fn a_timed_run_takes_each_value_of_each_released_switch_and_names_those_that_it_
             .into_iter()
             .filter(|word| is_untimed(word) && !of_preset.contains(word));
         assert_eq!(gaps, expected.collect());
+        assert_eq!(ran.code, if gaps.is_empty() { 0 } else { 3 }, "{}", ran.stderr);
         named.extend(gaps.iter().map(|word| switch(word)));
     }
     assert_eq!(named.len(), 22);
@@ -97,22 +98,20 @@ fn a_timed_run_takes_each_value_of_each_released_switch_and_names_those_that_it_
 #[test]
 fn the_value_of_the_preset_is_accepted_without_a_word() {
     let folder = Folder::new();
-    let first_line = |flags: &str| {
-        let ran = succeeds(&folder, &format!("run tour --until 1s {flags}"));
-        ran.stdout.lines().next().unwrap().to_owned()
-    };
+    let output = |flags: &str| folder.line(&format!("run tour {flags}")).stdout;
     for flags in [
         "--set load_whole_log=on",
         "--set load-whole-log=true",
         "--release zk-2.3 --set stable_offsets=off",
     ] {
-        assert!(!first_line(flags).contains(NOT_MODELLED), "{flags}");
+        let text = succeeds(&folder, &format!("run tour {flags}")).stdout;
+        assert!(!text.contains(NOT_MODELLED), "{flags}: {text}");
     }
     assert_contains(
-        &first_line("--release zk-2.3 --set stable_offsets=on"),
-        "answer: stable_offsets=on (",
+        &output("--release zk-2.3 --set stable_offsets=on"),
+        "worse: stable_offsets=on (",
     );
-    assert_contains(&first_line("--set five_batches=off"), "only for a `KafkaProducer`");
+    assert_contains(&output("--set five_batches=off"), "only for a `KafkaProducer`");
 }
 
 #[test]
@@ -143,12 +142,9 @@ fn each_timed_command_names_a_switch_that_it_does_not_follow() {
         ),
     ] {
         let ran = folder.line(line);
-        let first = ran.stdout.lines().next().unwrap_or(&ran.stderr);
-        assert_eq!(
-            first.trim_start_matches("# "),
-            format!("{NOT_MODELLED}{OLDER_CLAIMS}"),
-            "sim {line}"
-        );
+        let words = Vec::from_iter(ran.stdout.split_whitespace()).join(" ");
+        assert!(words.contains(OLDER_CLAIMS), "sim {line}\n{words}{}", ran.stderr);
+        assert!(!words.contains("none found"), "sim {line}\n{words}");
         assert!([0, 3].contains(&ran.code), "sim {line}\n{}", ran.stderr);
     }
     // The first line of `sim page` is a path. The warning comes before the module is needed.

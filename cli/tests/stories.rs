@@ -80,10 +80,7 @@ fn a_story_says_how_it_differs_from_an_unchanged_release() {
         "replay kafka-19163",
         &["Kafka 4.0.0 (KRaft; modelled as 4.0 with this fix turned off)"],
     );
-    has(
-        "replay unregistered-follower",
-        &["It has a race that the model leaves out by default"],
-    );
+    has("replay unregistered-follower", &["It needs a race between two threads"]);
     has("replay kafka-15390", &["known bug KAFKA-15390, fixed in 3.3.2"]);
 }
 

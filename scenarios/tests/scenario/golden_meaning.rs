@@ -316,13 +316,13 @@ fn settings_of_topics_and_brokers() {
     );
     check_sample(
         "\"min.insync.replicas\": 2",
-        "\"compression.type\": \"zstd\"",
+        "\"remote.copy.lag.ms\": 5",
         expect![[r#"
-            warning[scenario]: `compression.type` is not modelled yet: the cluster behaves as with its default, producer
+            warning[scenario]: `remote.copy.lag.ms` is a Kafka setting that is not modelled yet
              --> lab.ron:9:19
               |
-            9 |          config: {"compression.type": "zstd"}),
-              |                   ^^^^^^^^^^^^^^^^^^
+            9 |          config: {"remote.copy.lag.ms": 5}),
+              |                   ^^^^^^^^^^^^^^^^^^^^
         "#]],
     );
     check_sample(

@@ -451,7 +451,8 @@ fn a_setting_that_the_model_lacks_keeps_a_file_from_passing() {
         ("lost", Verdict::AsExpected),
         ("lost\nnever: m1 is stored twice", Verdict::Inconclusive),
     ] {
-        check("flush.messages=2, acks=1", &format!("{loss} {fate}"), verdict);
+        let lines = format!("broker 3 shuts down\n{loss} {fate}");
+        check("controlled.shutdown.enable=false, acks=1", &lines, verdict);
     }
 }
 

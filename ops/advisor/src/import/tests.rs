@@ -26,7 +26,7 @@ fn add(files: &mut Files, name: &str, text: &str) -> Result<(), String> {
 }
 
 const TABLE: &str = "\
-Topic: orders  TopicId: hW8zHcFvQ1a3cQbHk1Yp0A  PartitionCount: 2  ReplicationFactor: 3  Configs: min.insync.replicas=2,compression.type=zstd
+Topic: orders  TopicId: hW8zHcFvQ1a3cQbHk1Yp0A  PartitionCount: 2  ReplicationFactor: 3  Configs: min.insync.replicas=2,compression.type=zstd,remote.copy.lag.ms=5
   Topic: orders  Partition: 0  Leader: 2  Replicas: 1,2,3  Isr: 2,3  Elr:  LastKnownElr:
   Topic: orders  Partition: 1  Leader: 2  Replicas: 2,3,1  Isr: 2,3  Elr:  LastKnownElr:
 ";
@@ -41,7 +41,7 @@ fn a_table_gives_topics_and_the_brokers_that_are_down() {
     assert_eq!(scenario.topics[0].config.len(), 1);
     assert_eq!(
         Vec::from_iter(imported.scenario.not_modelled.keys()),
-        ["compression.type=zstd"]
+        ["remote.copy.lag.ms=5"]
     );
     assert_eq!(scenario.state.down, [NodeId(1)]);
     assert_eq!(scenario.script, []);
