@@ -18,7 +18,7 @@ x-broker: &broker
   image: bitnami/kafka:3.5
 x-settings: &settings
   KAFKA_CFG_ZOOKEEPER_CONNECT: keeper:2181
-  KAFKA_CFG_FLUSH_MESSAGES_OF_ANOTHER_KIND: 1
+  KAFKA_CFG_NUM_IO_THREADS: 1
 services:
   x-template: {image: bitnami/kafka}
   keeper:

@@ -117,7 +117,13 @@ fn a_member_leaves_a_deposed_leader_after_the_interval_of_its_library() {
             "{TOPICS} --create --topic pots --replica-assignment 3:1:2\n{consumer}\nsleep 10\n\
              .cut kafka3\nsleep 20\n.produce pots-0 jug\nsleep {wait}\n"
         );
-        let shown = run_notes(&notes, "--no-wait --set offsets.topic.num.partitions=1");
+        let folder = Folder::new();
+        folder.write("notes.sh", notes);
+        // A run with a property that the library does not follow is inconclusive.
+        let shown = folder
+            .line("run notes.sh --no-wait --set offsets.topic.num.partitions=1")
+            .stdout;
+        assert!(shown.contains("$ .produce pots-0 jug"), "{shown}");
         assert_eq!(shown.contains("] jug"), has_read, "{shown}");
     }
 }

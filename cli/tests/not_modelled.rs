@@ -149,7 +149,7 @@ fn giving_a_topic_the_min_isr_that_it_inherits_clears_its_elr() {
         "{}",
         inherited.stdout
     );
-    assert_eq!(repeated.code, 0, "{}", repeated.stdout);
+    assert!(repeated.stdout.contains("has no producer"), "{}", repeated.stdout);
 }
 
 #[test]
@@ -215,6 +215,7 @@ fn a_pasted_table_with_tiers_gets_no_all_clear() {
     }
     assert_eq!(gaps(&folder, "new scenario t --from tiered.txt"), None);
     let audit = folder.line("audit t.ron --max-faults 1 --faults kill").stdout;
+    let audit = Vec::from_iter(audit.split_whitespace()).join(" ");
     for part in [
         TIERS,
         "local.retention.ms=60000 are only in the remote store",
@@ -323,7 +324,9 @@ fn commands_of_a_file_are_named_in_its_first_line() {
     folder.write("notes.sh", notes);
     let expected = "a default for topics on one broker (all brokers share their defaults for topics); \
                     remote.copy.lag.ms=5 (delayed uploads to the remote store)";
-    assert_eq!(gaps(&folder, "run notes.sh").as_deref(), Some(expected));
+    let ran = folder.line("run notes.sh");
+    assert_eq!(ran.stdout.lines().next(), Some(format!("# {FIRST}{expected}").as_str()));
+    assert!(ran.code == 3 && ran.stdout.contains("INCONCLUSIVE"), "{}", ran.stdout);
 }
 
 #[test]

@@ -21,7 +21,7 @@ fn verdict(ran: &Ran) -> String {
 }
 
 #[test]
-fn storage_that_does_not_survive_a_pod_stands_in_the_first_line() {
+fn storage_that_does_not_survive_a_pod_stands_in_the_verdict() {
     let ran = run(&["ephemeral.yaml"], "audit ephemeral.yaml --max-faults 1");
     let first = verdict(&ran);
     assert!(

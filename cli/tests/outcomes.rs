@@ -322,21 +322,19 @@ fn a_known_bug_that_the_seeds_miss_is_found_and_announced() {
 }
 
 #[test]
-fn a_green_names_the_bugs_that_fit_and_that_the_model_lacks() {
+fn a_search_is_inconclusive_with_the_conditions_of_a_bug_that_the_model_lacks() {
     for (file, bug) in [
         ("skipped-marker.ron", "skipped-marker"),
         ("cleared-then-deleted.ron", "stale-elr-index"),
     ] {
-        let names = |flags: &str| {
-            result(
-                &folder(),
-                &format!("explore {file} --sampler swarm --runs 5 {flags}"),
-                0,
-            )["gaps"]
-                .to_string()
-                .contains(bug)
-        };
-        assert!(names("") && !names("--faults reset=1"), "{file}");
+        let explore = |flags: &str| folder().line(&format!("explore {file} --sampler swarm --runs 5 {flags}"));
+        let (within_reach, beyond) = (explore(""), explore("--faults reset=1"));
+        assert!(
+            within_reach.code == 3 && within_reach.stdout.contains(bug),
+            "{}",
+            within_reach.stdout
+        );
+        assert!(beyond.code == 0 && !beyond.stdout.contains(bug), "{}", beyond.stdout);
     }
 }
 

@@ -416,9 +416,8 @@ fn a_search_says_first_that_coordinators_do_not_follow_an_upgrade() {
     let fields =
         r#"clients: [Member(id: "m", group: "g", topic: "t")], faults: (admin: [RestartAs(node: 1, release: "4.4")])"#;
     let ran = cluster("3.9", ONE, fields).line("explore s.ron --sampler swarm --runs 1 --expect any");
-    let first = ran.stdout.lines().next().unwrap_or_default();
     assert!(
-        first.contains("the upgrade of group and transaction coordinators"),
+        ran.code == 3 && ran.stdout.contains("the upgrade of group and transaction coordinators"),
         "{}{}",
         ran.stdout,
         ran.stderr

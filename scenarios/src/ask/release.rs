@@ -9,7 +9,7 @@ use super::host::Host;
 use super::search::Findings;
 use crate::diagnosis::answer::{Claim, Exit};
 use crate::diagnosis::gaps::{Gap, with_open_races};
-use crate::diagnosis::known;
+use crate::diagnosis::{known, unmodelled};
 
 type SearchOf<D> = fn(&Question, &dyn Host) -> Result<Findings<D>, Refusal>;
 
@@ -23,7 +23,7 @@ pub(super) fn ask<D>(question: &Question, host: &dyn Host, search: SearchOf<D>) 
     } else {
         TimeModel::Clock
     };
-    let mut gaps = answer.unmodelled_settings(pace);
+    let mut gaps = unmodelled::settings(&answer.scenario, pace);
     // `--fail-on new` accepts the known bugs, so they cannot fail the damage that it has passed.
     let accepts_bugs = answer.head().is_some() && question.expected.fail_on == FailOn::New;
     let asks_about_bugs = !is_about_one_bug(&question.scenario) && !accepts_bugs;

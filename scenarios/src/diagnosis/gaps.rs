@@ -243,8 +243,7 @@ fn is_replicated(partition: &PartitionConfig) -> bool {
 
 /// Returns the scenario with the races of its release that its faults can reach. Returns `None` if it lacks none of them.
 pub fn with_open_races(scenario: &Scenario) -> Option<Scenario> {
-    // The steps of a script or of an earlier run were taken without the races.
-    if !scenario.script.is_empty() || scenario.prelude.is_some() {
+    if !scenario.script.is_empty() {
         return None;
     }
     let config = sim_formats::build::build(scenario, Some(TimeModel::Free)).ok()?.config;
@@ -254,7 +253,9 @@ pub fn with_open_races(scenario: &Scenario) -> Option<Scenario> {
             assert!(opened.set(switch, "open"), "the table of races names a switch");
         }
     }
-    (opened != *scenario).then_some(opened)
+    // The steps that a search continues were taken without the races, and must all stay possible.
+    let earlier_steps = |scenario: &Scenario| Some(scenario.with_whole_run(&[]).ok()?.1.len());
+    (opened != *scenario && earlier_steps(&opened) == earlier_steps(scenario)).then_some(opened)
 }
 
 /// Only the name of a release promises its bugs, and all of them need followers. A scenario that sets a switch has decided itself.

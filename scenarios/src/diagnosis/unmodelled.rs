@@ -1,4 +1,4 @@
-//! The bugs and the differences from Kafka that can hide damage from a search, so that it must not give an all-clear.
+//! The settings, the bugs and the differences from Kafka that can hide damage from a search, so that it must not give an all-clear.
 
 use checker::properties::Harm;
 use models::config::TimeModel;
@@ -125,6 +125,21 @@ const DIFFERENCES: [Difference; 12] = [
         applies: |scenario, _| scenario.migration.is_some() && !scenario.controller_settings.is_empty(),
     },
 ];
+
+/// Returns the settings and the switches of a scenario that the model does not follow, and that its question can reach.
+pub fn settings(scenario: &Scenario, pace: TimeModel) -> Vec<Gap> {
+    let mut gaps = Vec::from_iter(scenario.gaps_within_reach(pace));
+    if pace == TimeModel::Clock {
+        // The other switches come with a patch release, and none of those is about a lost record.
+        let is_given = |gap: &Gap| {
+            gap.name
+                .split_once('=')
+                .is_some_and(|(switch, _)| scenario.switches.contains_key(switch))
+        };
+        gaps.extend(sim_cluster::switch_gaps(scenario).into_iter().filter(is_given));
+    }
+    gaps
+}
 
 /// Returns the bugs and the differences that can hide one of the asked harms from a search of a scenario.
 pub fn hiding(scenario: &Scenario, is_asked: impl Fn(Harm) -> bool) -> Vec<Gap> {

@@ -8,6 +8,7 @@ use std::path::Path;
 
 use models::config::TimeModel;
 use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::unmodelled;
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_text::whole_file::{self, Created, WriteError};
 use sim_tools::coverage::why_inconclusive;
@@ -47,8 +48,7 @@ pub fn run(call: &mut Call<'_>, args: &Test) -> CommandResult {
         }
         return result.and_then(|report| answer(call, args, &report, &report.junit));
     }
-    let is_met = |condition| scenario.meets(condition, TimeModel::Clock);
-    let not_modelled = why_inconclusive(call.out.gaps.iter().filter(|gap| gap.is_within_reach(is_met)));
+    let not_modelled = why_inconclusive(&unmodelled::settings(&scenario, TimeModel::Clock));
 
     // A run cannot be made again, so each one gets a new folder.
     let mut created = Created::default();

@@ -13,17 +13,6 @@ use super::topics::MIN_ISR;
 use crate::scenario::event::AdminCommand;
 use crate::scenario::schema::{Client, Control, Scenario};
 
-/// The faults that end a process without a shutdown.
-const CRASHES: [Fault; 8] = [
-    Fault::Kill,
-    Fault::Power,
-    Fault::PowerAll,
-    Fault::Wipe,
-    Fault::RackPower,
-    Fault::RackWipe,
-    Fault::DirFail,
-    Fault::FullDisk,
-];
 /// The faults that take a broker out of the cluster, although its process goes on.
 const ISOLATIONS: [Fault; 5] = [
     Fault::Cut,
@@ -78,7 +67,7 @@ impl Scenario {
                 let is_upgraded = has_command(|command| matches!(command, AdminCommand::RestartAs { .. }));
                 is_timed || self.has_clean_stop() || is_upgraded || self.migration.is_some()
             }
-            Condition::UncleanShutdown => self.fault_count(&CRASHES) > 0,
+            Condition::UncleanShutdown => self.fault_count(&Fault::ENDING) > self.fault_count(&[Fault::Stop]),
             Condition::LostData => is_timed || self.fault_count(&LOSSES_OF_DATA) + self.fault_count(&DAMAGES) > 0,
             Condition::DamagedFile => is_timed || self.fault_count(&DAMAGES) > 0,
             Condition::Stall => self.fault_count(&[Fault::Pause, Fault::SlowDisk]) > 0,
@@ -108,7 +97,7 @@ impl Scenario {
 
     /// Returns how often the faults can take a broker out of service.
     pub fn outages(&self) -> u32 {
-        self.fault_count(&CRASHES) + self.fault_count(&ISOLATIONS) + self.fault_count(&[Fault::Stop])
+        self.fault_count(&Fault::ENDING) + self.fault_count(&ISOLATIONS)
     }
 
     /// Returns how many replicas of a partition the faults can rob of records, if each of them is in another rack.

@@ -1,7 +1,6 @@
 //! Withdraws an all-clear if the question touches something that the model lacks, and that could make the answer worse.
 
 use checker::properties::Harm;
-use models::config::TimeModel;
 use sim_core::words::labelled_list;
 use sim_tools::coverage::{self, why_inconclusive};
 
@@ -54,15 +53,6 @@ impl Answer {
             self.gaps.retain(|gap| *gap != Gap::ReturningRecord);
             self.extent = Extent::Inconclusive(Doubt::Incomplete, Gap::ReturningRecord.to_string());
         }
-    }
-
-    /// Returns the settings and the switches of its scenario that the model does not follow, and that its question can reach.
-    pub(crate) fn unmodelled_settings(&self, pace: TimeModel) -> Vec<coverage::Gap> {
-        let mut gaps = Vec::from_iter(self.scenario.gaps_within_reach(pace));
-        if pace == TimeModel::Clock {
-            gaps.extend(sim_cluster::switch_gaps(&self.scenario));
-        }
-        gaps
     }
 
     /// Returns the behaviour of Kafka that can do the damage which its search has looked for, and that this search lacks.

@@ -10,6 +10,7 @@ use sim_tools::coverage::Gap;
 use super::Run;
 use super::text::cut_short;
 use crate::diagnosis::answer::{Answer, Doubt, Expected, Extent, Origin, Outcome};
+use crate::diagnosis::unmodelled;
 
 /// Returns the answer for the play of a script, with the expectation of its scenario.
 pub fn answer(played: &Played, until: Until, outcomes: Vec<Outcome>) -> Answer {
@@ -62,7 +63,7 @@ pub fn answer_of_commands(cluster: &Cluster<'_>) -> Answer {
 
 /// Makes a run without damage inconclusive if its scenario or its commands have a setting that the model lacks.
 fn without_false_all_clear<'g>(mut answer: Answer, of_commands: impl IntoIterator<Item = &'g Gap>) -> Answer {
-    let mut gaps = answer.unmodelled_settings(TimeModel::Clock);
+    let mut gaps = unmodelled::settings(&answer.scenario, TimeModel::Clock);
     let is_met = |condition| answer.scenario.meets(condition, TimeModel::Clock);
     gaps.extend(
         of_commands
