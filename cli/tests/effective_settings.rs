@@ -432,11 +432,14 @@ fn input_that_can_make_an_audit_wrong_has_exit_code_3() {
 }
 
 #[test]
-fn the_verdict_names_an_unknown_image() {
+fn first_line_names_an_unknown_image() {
     let known = separate("4.1.1", ["", "", ""]);
     audits_text(&known, &["verdict", "!the image apache"]);
     let unknown = known.replace("apache/kafka", "ours/kraft");
-    audits_text(&unknown, &["INCONCLUSIVE", "ours/kraft:4.1.1"]);
+    audits_text(
+        &unknown,
+        &["able to change this answer", "the image ours/kraft:4.1.1 (it may"],
+    );
 }
 
 #[test]

@@ -92,11 +92,9 @@ fn an_accepted_loss_does_not_pass_beside_a_setting_that_is_not_modelled() {
     let folder = cluster("kraft-4.4", ONE_WRITE);
     let line = "check cluster.ron --set acks=1 --faults stop=1 --fail-on bug";
     assert_eq!(folder.line(line).code, 0);
-    assert_inconclusive(
-        &folder,
-        &format!("{line} --set {NO_CONTROLLED_SHUTDOWN}"),
-        NO_CONTROLLED_SHUTDOWN,
-    );
+    let ran = folder.line(&format!("{line} --set {NO_CONTROLLED_SHUTDOWN}"));
+    let has_both = ran.stdout.contains("LOST") && ran.stdout.contains("anything else is INCONCLUSIVE");
+    assert!(ran.code == 3 && has_both, "{}", ran.stdout);
 }
 
 #[test]
