@@ -188,6 +188,14 @@ pub(super) fn awaits_broker_epoch(config: &Config, rules: Rules<'_>, peer: &Peer
         && rules.isr_registered().is_on()
 }
 
+/// Whether the last fetch of a running follower carries an earlier broker epoch than its registration. Its next fetch has the new one.
+fn has_fetched_with_earlier_epoch(rules: Rules<'_>, candidate: &Candidate<'_>) -> bool {
+    let (Some(registration), Some(fetched_with)) = (candidate.registration, candidate.broker_epoch) else {
+        return false;
+    };
+    rules.registration_race().is_open() && fetched_with < registration.epoch && !registration.is_fenced()
+}
+
 impl PartitionSide<'_> {
     /// Makes up for the checks that found no room while the request of an earlier leader epoch was in flight.
     fn resume_proposals(&mut self, cx: &mut Context<'_>) {
@@ -219,6 +227,9 @@ impl PartitionSide<'_> {
         };
         // Kafka: `Partition.isFollowerInSync`, `Partition.isReplicaIsrEligible`.
         if !candidate.may_enter(rules) {
+            if has_fetched_with_earlier_epoch(rules, &candidate) {
+                self.force_delayed_fetch_timeout(cx, follower);
+            }
             return;
         }
         if awaits_broker_epoch(cx.config(), rules, peer) {
