@@ -432,6 +432,10 @@ impl Files {
         let preset = match plane {
             ControlPlane::Kraft if self.images().any(images::ends_with_4_0) => "kraft-4.0",
             ControlPlane::Kraft if !self.has_table => NEWEST,
+            // Only the table has suggested ZooKeeper, so that is no evidence beside it.
+            ControlPlane::ZooKeeper if nodes.is_empty() && self.found.zookeeper_files.is_empty() => {
+                pasted::guess_release(self.dialect, None)
+            }
             ControlPlane::Kraft | ControlPlane::ZooKeeper => pasted::guess_release(self.dialect, Some(plane)),
         };
         assumed.push(format!("release {preset}"));
