@@ -32,6 +32,8 @@ use crate::{evidence, named_runs, overrides, racks};
 
 /// The default scenario.
 pub const TOUR: &str = "tour";
+/// The built-in scenario for a command that gets no question.
+pub const SMALLEST: &str = "smallest";
 
 /// Maximum size of a file with tables of Kafka's tools in bytes.
 pub const TABLE_BYTES_MAX: u64 = 16 << 20;
@@ -69,7 +71,8 @@ pub fn scenario(
         }
     }
     let scenario = apply_overrides(scenario, given, settings, change, out)?;
-    if scenario == loaded.scenario {
+    // Nobody has chosen the two replicas of the smallest cluster.
+    if scenario == loaded.scenario && given != SMALLEST {
         out.new_problems(&loaded.warnings);
     }
     Ok(scenario)

@@ -24,9 +24,6 @@ pub struct Subject<'a> {
     pub dropped_faults: Vec<(Fault, u8)>,
 }
 
-/// The built-in scenario for a command that gets no question.
-pub const SMALLEST: &str = "smallest";
-
 /// Returns the scenario to search. `small` keeps only what the trace of the bug uses.
 pub fn subject<'a>(
     call: &mut Call<'_>,

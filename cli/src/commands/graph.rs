@@ -12,13 +12,13 @@ use crate::exit::CommandResult;
 use crate::input;
 use crate::process::output::{Format, Output};
 use crate::report::{Report, each};
-use crate::subject::{SMALLEST, Subject, subject};
+use crate::subject::{Subject, subject};
 
 /// Draws the states of one scenario.
 pub fn run(call: &mut Call<'_>, args: &Graph) -> CommandResult {
     let Subject { scenario, given, .. } = subject(
         call,
-        args.scenario.as_deref().unwrap_or(SMALLEST),
+        args.scenario.as_deref().unwrap_or(input::SMALLEST),
         &args.faults,
         &args.property,
         false,

@@ -101,7 +101,8 @@ fn search(
     };
     let mut question = Question::expecting(scenario, expected.clone());
     question.first_seed = seeds.start;
-    if question.scenario.name == GENERATED {
+    let is_generated = question.scenario.name == GENERATED;
+    if is_generated {
         question.sampling.strategy = Strategy::SingleRuns;
     }
     question.add_single_runs(seeds.end.saturating_sub(seeds.start));
@@ -110,7 +111,9 @@ fn search(
         return Ok(None);
     }
     let Some(failing) = findings.answer.failing() else {
-        return Ok(Some(FailureReason::Undecided(findings.to_string())));
+        // A few seeds of one generated scenario need not use each of its faults, because the test tries many scenarios.
+        let is_only_unused = is_generated && findings.details.vacuous.is_some() && findings.answer.missing().is_none();
+        return Ok((!is_only_unused).then(|| FailureReason::Undecided(findings.to_string())));
     };
 
     let (seed, trace) = if let Some(case) = &failing.case {

@@ -16,7 +16,7 @@ use crate::process::output::Output;
 /// Returns the limits that could change the answer.
 pub fn lines(searched: &CheckReport<'_>) -> Vec<Line> {
     let mut lines = Vec::new();
-    if searched.answer.violated.is_none() {
+    if searched.answer.violated.is_none() && searched.answer.head().is_none() {
         lines.extend(decided(searched));
     }
     let outcome = &searched.checked.outcome;

@@ -68,8 +68,8 @@ pub fn merge(call: &mut Call<'_>, args: &Explore, parts: Parts) -> CommandResult
     let mut saved = parts::SavedRuns::of(parts)?;
     apply_flags(call, args)?;
     let mut sets = rules::of(call, args)?;
-    // No file has the tour, so its parts say which clusters they have searched.
-    if limits::is_tour(args) {
+    // A built-in scenario can change between releases, so its parts say which clusters they have searched.
+    if input::built_in(args.scenario.as_deref().unwrap_or(TOUR)).is_some() {
         sets = saved.rule_sets(call, args)?;
     }
     for set in &mut sets {

@@ -8,8 +8,8 @@ use scenarios::diagnosis::case::first_error;
 use sim_formats::scenario::schema::Scenario;
 
 use super::RuleSet;
-use super::limits::question;
 use super::row::Row;
+use super::rules::set_of;
 use crate::args::Explore;
 use crate::call::Call;
 use crate::exit::CallError;
@@ -118,15 +118,25 @@ impl SavedRuns {
                 .filter(|it| first_error(it).is_none());
             let scenario = scenario
                 .ok_or_else(|| CallError::io(format!("the scenario of {} in the parts is damaged", saved.label)))?;
-            Ok(RuleSet::new(&saved.label, question(call, args, scenario)))
+            Ok(RuleSet {
+                label: saved.label.clone(),
+                ..set_of(call, args, scenario)
+            })
         };
         self.0.iter().map(rule_set).collect()
     }
 
     /// Returns the runs of a set of rules.
     pub fn runs_of(&mut self, set: &RuleSet) -> Result<Vec<Run>, CallError> {
-        let is_same =
-            |saved: &str| serde_json::from_str(saved).is_ok_and(|saved| json(&saved) == json(&set.question.scenario));
+        // Single runs do not depend on whether followers may lag.
+        let followers_keep_up = set.question.scenario.followers_keep_up;
+        let is_same = |saved: &str| {
+            let saved = serde_json::from_str(saved).map(|saved| Scenario {
+                followers_keep_up,
+                ..saved
+            });
+            saved.is_ok_and(|saved| json(&saved) == json(&set.question.scenario))
+        };
         match self.0.iter_mut().find(|saved| saved.label == set.label) {
             Some(saved) if is_same(&saved.scenario) => Ok(std::mem::take(&mut saved.runs)),
             _ => {

@@ -12,12 +12,12 @@ use scenarios::bugs::guard_trials::{self, GuardTest, GuardTrial};
 use scenarios::bugs::quorum_trials::{QuorumTrial, uncovered_rules};
 use scenarios::bugs::trial::{Reduction, TrialError, TrialLimits, trial};
 use scenarios::bugs::{Bug, Catalogue};
-use scenarios::diagnosis::answer::Exit;
+use scenarios::diagnosis::answer::{Exit, Verdict};
 use sim_core::words::grouped;
 
 use super::Call;
 use crate::args::{Mutants, Reduce};
-use crate::exit::{CallError, CommandResult, expected_if, known};
+use crate::exit::{CallError, CommandResult, known};
 use crate::parts::{Parts, save_part, share};
 use crate::process::progress::Progress;
 use crate::process::{crash, interrupt};
@@ -125,7 +125,12 @@ fn answer(
     let surprise = surprise || rows.iter().any(|row| row.tried.is_missed_by_first());
     let surprise = surprise || quorum.iter().any(|trial| !trial.is_as_expected());
     let surprise = surprise || guards.iter().any(|trial| !trial.is_as_expected());
-    let exit = expected_if(!surprise).unless_interrupted(!is_whole);
+    let verdict = if surprise {
+        Verdict::NotAsExpected
+    } else {
+        Verdict::AsExpected
+    };
+    let exit = verdict.exit().unless_interrupted(!is_whole);
     call.answer(
         &Trials {
             quorum,

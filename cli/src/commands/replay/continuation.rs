@@ -55,7 +55,15 @@ pub fn until_quiescent(
         report::violation(call.out, &violation.failure.reason, violation.property);
     }
     shown.history(&longer).iter().for_each(|history| history.text(call.out));
+    let recorded = opened
+        .trace
+        .header
+        .violated
+        .as_ref()
+        .filter(|it| it.step <= all.len() - added);
     let verdict = match broken {
+        // The replayed steps already have this violation.
+        Some(violation) if recorded.is_some_and(|it| it.property == violation.property) => Verdict::AsExpected,
         Some(_) => Verdict::Violated,
         None if added < QUIET_STEPS_MAX => Verdict::NoneFound,
         None => Verdict::Inconclusive,

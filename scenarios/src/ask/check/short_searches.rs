@@ -201,7 +201,8 @@ impl<'s> ShortSearches<'s> {
         .concat();
         checked.verdicts.gaps.all.extend(of_short_searches);
         if answer.denies_losses() {
-            answer.assumptions = assumptions_of(&self.search.question.scenario, &self.search.built.config);
+            let (scenario, config) = (&self.search.question.scenario, &self.search.built.config);
+            answer.assumptions = assumptions_of(scenario, config, self.survey.has_searched_lag);
         }
         if self.may_search {
             answer.remedy = answer.head().and_then(|head| self.survey.remedy(head));

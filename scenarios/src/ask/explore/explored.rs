@@ -216,7 +216,8 @@ impl Explored {
 
         let mut answer = self.conclude(search, events_of_races, |extent| survey.answer(extent, &watched));
         if answer.denies_losses() {
-            answer.assumptions = assumptions_of(&search.question.scenario, &search.built.config);
+            answer.assumptions =
+                assumptions_of(&search.question.scenario, &search.built.config, survey.has_searched_lag);
         }
         answer.stages = survey.stage_events().clone();
         answer

@@ -15,7 +15,7 @@ pub(super) fn joined(of_stages: Findings<Explored>, of_runs: Findings<Explored>)
     if added.extent == Extent::FirstViolation {
         answer.extent = Extent::FirstViolation;
     }
-    if answer.head().is_some() {
+    if answer.head().is_some() || explored.vacuous.is_some() {
         added.extent = answer.extent.clone();
     }
     answer.violated = added.violated.clone().or(answer.violated);

@@ -33,6 +33,27 @@ impl SearchEnd {
     }
 }
 
+impl Verdict {
+    /// Returns the verdict of a search of all states.
+    pub fn of_proof(ending: SearchEnd) -> Self {
+        match ending {
+            SearchEnd::Finding => Self::Violated,
+            SearchEnd::Complete => Self::Holds,
+            SearchEnd::Incomplete => Self::Inconclusive,
+        }
+    }
+
+    /// Returns the verdict about real clients that have written or read so many records.
+    pub fn of_clients(ending: SearchEnd, records: usize) -> Self {
+        match ending {
+            SearchEnd::Finding => Self::Failed,
+            SearchEnd::Complete if records == 0 => Self::NotJudged,
+            SearchEnd::Complete => Self::Passed,
+            SearchEnd::Incomplete => Self::Inconclusive,
+        }
+    }
+}
+
 impl<A> From<&SearchVerdict<A>> for SearchEnd {
     fn from(verdict: &SearchVerdict<A>) -> Self {
         match verdict {

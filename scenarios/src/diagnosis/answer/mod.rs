@@ -6,7 +6,7 @@
 //! | `not_modelled` | withdraws an all-clear that depends on what the model lacks |
 //! | `stage` | the stages of a search |
 //! | `verdict`, `exit` | the first word, and its exit code |
-//! | `expected` | the damage that the user has expected or accepted |
+//! | `expected`, `passing` | the damage that the user has expected or accepted, and whether an answer passes |
 //! | `ending` | the verdict of a search that has no answer |
 //! | [`story`] | the few steps of a trace that explain it |
 //! | [`timed`] | the outcomes of a single run, and their lines |
@@ -19,6 +19,7 @@ mod exit;
 mod expected;
 mod not_modelled;
 mod outcome;
+mod passing;
 pub mod phrases;
 mod stage;
 pub mod story;

@@ -174,7 +174,7 @@ pub(super) fn quorum(scenario: &Scenario) -> Option<String> {
 pub(crate) fn how_to_add_producer(scenario: &Scenario) -> Option<String> {
     let topic = &scenario.topics.first()?.name;
     Some(format!(
-        "To get one, add `clients: [Producer(id: \"p\", topic: {topic:?}, acks: All, records: 2)]` to the file."
+        "To get a producer, add `clients: [Producer(id: \"p\", topic: {topic:?}, acks: All, records: 2)]` to the file."
     ))
 }
 

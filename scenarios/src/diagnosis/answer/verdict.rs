@@ -4,7 +4,7 @@ use std::fmt;
 
 use checker::properties::Harm;
 
-use super::{Answer, Cause, Doubt, Exit, Extent, Origin, Outcome, SearchEnd};
+use super::{Answer, Cause, Doubt, Exit, Extent, Origin, Outcome};
 
 /// The first word of an answer, in its text and in the key `answer` of its JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,25 +72,6 @@ impl Verdict {
     /// Returns the word that the JSON has.
     pub fn word(self) -> String {
         self.plain().to_string()
-    }
-
-    /// Returns the verdict of a search of all states.
-    pub fn of_proof(ending: SearchEnd) -> Self {
-        match ending {
-            SearchEnd::Finding => Self::Violated,
-            SearchEnd::Complete => Self::Holds,
-            SearchEnd::Incomplete => Self::Inconclusive,
-        }
-    }
-
-    /// Returns the verdict about real clients that have written or read so many records.
-    pub fn of_clients(ending: SearchEnd, records: usize) -> Self {
-        match ending {
-            SearchEnd::Finding => Self::Failed,
-            SearchEnd::Complete if records == 0 => Self::NotJudged,
-            SearchEnd::Complete => Self::Passed,
-            SearchEnd::Incomplete => Self::Inconclusive,
-        }
     }
 
     /// Returns its exit code. Every command with a verdict takes its code from this table.

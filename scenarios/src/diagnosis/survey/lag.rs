@@ -1,12 +1,12 @@
 //! Searches whether the faults lose a record once the followers lag, as they do in every real cluster.
 
 use checker::properties::Harm;
-use models::config::Config;
-use models::terms::{Lane, UncleanElection};
+use models::terms::Lane;
 use sim_explorer::Delay;
 use sim_formats::scenario::changes::changed;
 use sim_formats::scenario::schema::Scenario;
 
+use super::races::can_allow_loss;
 use super::{RaceLength, Survey};
 use crate::diagnosis::answer::{Cause, Outcome};
 use crate::diagnosis::remaining::Remaining;
@@ -39,6 +39,7 @@ impl Survey<'_> {
             return;
         }
 
+        self.has_searched_lag = true;
         let mut lagging = scenario.clone();
         lagging.faults.expiry = followers;
         if let Some(loss) = self.loss_by_lag(lagging) {
@@ -73,13 +74,4 @@ impl Survey<'_> {
 
 fn is_fetch(delay: &Delay) -> bool {
     matches!(delay, Delay::Connection(Lane::Fetch(_), ..))
-}
-
-/// Whether a disk can lose records, or a replica outside the ISR can be elected.
-pub(super) fn can_allow_loss(config: &Config) -> bool {
-    config.can_lose_data()
-        || config
-            .topics
-            .iter()
-            .any(|topic| topic.settings.unclean == UncleanElection::Allowed)
 }

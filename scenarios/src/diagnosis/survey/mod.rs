@@ -71,6 +71,8 @@ pub struct Survey<'s> {
     bound: Bound,
     /// Whether that search has run.
     has_searched_few_delays: bool,
+    /// Whether the faults were also tried with followers that lag.
+    pub(crate) has_searched_lag: bool,
     counts_delays: bool,
     /// Caveats to report if the search finds no loss.
     gaps: BTreeSet<Gap>,
@@ -98,6 +100,7 @@ impl<'s> Survey<'s> {
             violations: Vec::new(),
             bound: Bound::default(),
             has_searched_few_delays: false,
+            has_searched_lag: false,
             counts_delays: false,
             gaps: BTreeSet::new(),
             exercise: Exercise::default(),

@@ -7,6 +7,8 @@ use std::cell::{Cell, RefCell};
 
 use checker::explore::Found;
 use checker::properties::{isr_complete, no_acked_loss, no_committed_loss};
+use models::config::Config;
+use models::terms::UncleanElection;
 use sim_core::{Purpose, Stream};
 use sim_explorer::{Flaw, Options, RoundEnd, search_races};
 use sim_formats::scenario::changes::changed;
@@ -14,7 +16,6 @@ use sim_formats::scenario::schema::Scenario;
 use sim_search::in_order::run_in_order;
 
 use super::Survey;
-use super::lag::can_allow_loss;
 use crate::diagnosis::answer::{Cause, Outcome};
 use crate::diagnosis::case::checking;
 use crate::diagnosis::gaps::{Gap, lacks_timeouts};
@@ -308,4 +309,13 @@ impl<'s> Survey<'s> {
         let bugs = bugs_within_reach(self.scenario());
         self.gaps.extend(bugs.into_iter().map(Gap::NotRuledOut));
     }
+}
+
+/// Whether a disk can lose records, or a replica outside the ISR can be elected.
+pub(super) fn can_allow_loss(config: &Config) -> bool {
+    config.can_lose_data()
+        || config
+            .topics
+            .iter()
+            .any(|topic| topic.settings.unclean == UncleanElection::Allowed)
 }

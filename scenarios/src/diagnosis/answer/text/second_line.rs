@@ -23,7 +23,7 @@ impl Answer {
             self.unused_faults().map(never).collect()
         };
 
-        if self.lacks_producer() {
+        if self.lacks_producer() && self.head().is_none() {
             sentences.extend(phrases::how_to_add_producer(&self.scenario));
         }
         if phrases::predates_minimum(&self.scenario) {
