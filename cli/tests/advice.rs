@@ -23,7 +23,7 @@ fn setting_is_not_the_cause_if_its_safer_value_loses_the_record_too() {
     ];
     check(
         "run both-wiped.ron",
-        0,
+        1,
         &destroyed,
         &["unclean election", "was unclean"],
     );

@@ -91,7 +91,7 @@ fn a_check_names_the_harm_of_a_violated_property_as_explore_does() {
     ] {
         let line = format!("check pair.ron {flags} --property {property}");
         let json = check(&folder, &line, word);
-        assert_eq!([&json["verdict"], &json["property"]], ["violated", property]);
+        assert_eq!(json["property"], property);
         assert_eq!(json["exit"], 1);
         // The manual shows this row, so scripts may search for it.
         assert!(

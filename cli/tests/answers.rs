@@ -6,7 +6,7 @@ use crate::folder::Folder;
 use crate::needs::has;
 
 /// A search that finds a violation immediately.
-const FINDS: &str = "explore tour --release hw-truncation --seed 294 --sampler swarm --runs 1";
+const FINDS: &str = "explore tour --release hw-truncation --expect violates --seed 294 --sampler swarm --runs 1";
 
 #[test]
 fn an_answer_that_cannot_be_written_is_an_error() {

@@ -192,7 +192,7 @@ fn a_state_space_is_drawn_with_what_was_left_out_counted() {
 #[test]
 fn what_must_come_in_the_end_is_judged_where_runs_come_to_rest() {
     let folder = Folder::new();
-    let line = "--property leader-returns --property write-answered --property isr-recovers";
+    let line = "smallest --property leader-returns --property write-answered --property isr-recovers";
     let judged = check(&folder, line, 0);
     assert!(
         judged.stdout.contains("isr-recovers            holds"),

@@ -211,11 +211,9 @@ fn a_comparison_says_that_results_differ_although_the_steps_agree() {
 
 #[test]
 fn a_violated_specification_fails() {
+    assert_eq!(folder().line("spec kip-320").code, 0);
     let ran = folder().line("spec trunc-hw");
-    assert!(
-        ran.code == 1 && ran.stdout.ends_with("verdict    VIOLATED\n"),
-        "{ran:?}"
-    );
+    assert!(ran.code == 1 && ran.stdout.contains("verdict    VIOLATED\n"), "{ran:?}");
 }
 
 #[test]

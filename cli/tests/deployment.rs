@@ -246,7 +246,7 @@ docker compose up -d
 ";
     check(
         &run(&folder(), "--from named.yaml", commands),
-        0,
+        1,
         &["container is running", "record is gone: cup"],
     );
 }

@@ -23,7 +23,7 @@ fn gaps(answer: &Value) -> Vec<String> {
 #[test]
 fn a_directory_that_fails_while_its_broker_registers_again_is_reported() {
     let flags = "--set isr_online_directory=on --property isr-recovers";
-    assert_eq!(on("directory-and-session.ron", "check", flags, 0)["verdict"], "holds");
+    assert_eq!(on("directory-and-session.ron", "check", flags, 0)["answer"], "HOLDS");
 }
 
 #[test]
@@ -131,29 +131,20 @@ fn each_scenario_of_the_repository_omits_a_property_only_for_a_known_defect() {
 
 #[test]
 fn a_loss_without_an_excuse_is_not_accepted_whichever_properties_are_selected() {
-    let checked = on("not-accepted.ron", "check", "", 0);
-    assert_eq!(checked["promised_loss"]["known"]["name"], "raised-min-isr");
-    assert_ne!(checked["accepted_loss"]["verdict"], "found");
+    let checked = on("not-accepted.ron", "check", "", 1);
+    let loss = &checked["outcomes"][0];
+    assert_eq!([&loss["cause"], &loss["name"]], ["known-bug", "raised-min-isr"]);
 }
 
 #[test]
-fn an_accepted_loss_has_its_premise() {
-    let premise = |faults: &str| {
+fn an_allowed_loss_has_its_premise() {
+    let premise = |faults: &str, code| {
         let flags = format!("--faults {faults} --property no-committed-loss");
-        on("two-zones.ron", "check", &flags, 0)["accepted_loss"]["premise"].take()
+        on("two-zones.ron", "check", &flags, code)["outcomes"][0]["allowed_by"].clone()
     };
-    let both = premise("power-all=1");
-    assert!(
-        both.as_str().unwrap().starts_with("2 of the 2 promised copies"),
-        "{both}"
-    );
-    assert!(
-        premise("power=1,kill=1")
-            .as_str()
-            .unwrap()
-            .contains("the last known leader")
-    );
-    assert_eq!(premise("power=1"), Value::Null);
+    assert_eq!(premise("power-all=1", 1), "all promised copies destroyed");
+    assert_eq!(premise("power=1,kill=1", 1), "too many unclean shutdowns");
+    assert_eq!(premise("power=1,timeout=0", 0), Value::Null);
 }
 
 #[test]
@@ -208,7 +199,7 @@ fn a_sample_that_misses_a_defect_is_no_cure() {
 #[test]
 #[ignore = "slow"]
 fn a_remote_read_of_committed_records_violates_nothing() {
-    assert_eq!(on("remote-read.ron", "check", "", 0)["verdict"], "holds");
+    assert_eq!(on("remote-read.ron", "check", "", 0)["answer"], "HOLDS");
 }
 
 #[test]

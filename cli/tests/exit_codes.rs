@@ -38,7 +38,7 @@ fn an_outcome_as_expected_is_0() {
     check(&folder, "--version", 0);
     check(&folder, "check sound.ron", 0);
     check(&folder, "explore sound.ron --sampler swarm --runs 10", 0);
-    check(&folder, "explore tour --release hw-truncation", 0);
+    check(&folder, "explore tour --release hw-truncation --expect violates", 0);
 }
 
 #[test]
@@ -145,7 +145,11 @@ fn unusable_input_is_4() {
 #[test]
 fn a_trace_with_one_choice_flipped_is_5_and_the_step_is_named() {
     let folder = Folder::new();
-    check(&folder, "explore tour --release hw-truncation --seed 7", 0);
+    check(
+        &folder,
+        "explore tour --release hw-truncation --seed 7 --expect violates",
+        0,
+    );
     let name = only_file(&folder, "out");
     let text = folder.read(&name);
     check(&folder, &format!("replay {name}"), 0);
@@ -200,6 +204,8 @@ fn an_interrupt_is_130_after_what_was_found_is_shown() {
         "tour",
         "--release",
         "kraft-4.3",
+        "--sampler",
+        "swarm",
         "--runs",
         "1000000000",
         "-v",

@@ -27,10 +27,10 @@ fn a_bug_that_the_runs_miss_is_searched_in_its_small_world() {
         searched   2,383 events with seed 0
         replay     sim replay out/kafka-14292-check.trace.ron
         note       No run found it, but a search of a smaller scenario did, after 312 states.
+        new bugs   not searched, because the search ended here. `--fail-on new` searches on
         exit code  0, because the scenario or --expect expects a violation of shutdown-ends
         note       the trace has a simpler cluster than your scenario
-        new bugs   not searched, because the search ended here. `--fail-on new` searches on
-        again      sim explore kafka-14292 --sampler swarm --runs 10 --seed 0
+        again      sim explore kafka-14292 --runs 10 --sampler swarm --seed 0
 
         kraft-4.4: 1,075 events in 10 runs.
         kraft-4.4: shutdown-ends is violated, in 7 events, shrunk to 7: broker 1 is still running after it was asked to stop

@@ -44,7 +44,7 @@ fn a_raised_minimum_isr_is_found_with_default_flags_and_its_seed_repeats_alone()
         (&found["steps_before"], &found["trace"])
     );
     let control = explore(&folder, "case.ron --sampler explorer --runs 12 --set elr=off", 0);
-    assert_eq!(control["verdict"], "none-found");
+    assert_eq!(control["answer"], "none found");
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn bugs_of_each_part_of_the_model_are_found_by_the_runs_and_replay() {
 }
 
 #[test]
-fn a_call_that_counts_or_saves_its_runs_has_those_of_swarm() {
+fn a_call_that_counts_or_saves_its_runs_has_those_of_swarm_behind_the_stages() {
     let folder = Folder::new();
     let tour = "tour --release hw-truncation --expect violates --seed 7 --no-shrink";
     let of_swarm = explore(&folder, &format!("{tour} --sampler swarm"), 0);
@@ -93,7 +93,13 @@ fn a_call_that_counts_or_saves_its_runs_has_those_of_swarm() {
         (&294.into(), &Value::Null)
     );
     for flags in ["--runs 1000", "--shard 0/1", "--save part"] {
-        assert_eq!(explore(&folder, &format!("{tour} {flags}"), 0), of_swarm, "{flags}");
+        let with_stages = explore(&folder, &format!("{tour} {flags}"), 0);
+        assert_eq!(
+            (&with_stages["seed"], &with_stages["steps"]),
+            (&of_swarm["seed"], &of_swarm["steps"]),
+            "{flags}"
+        );
+        assert_ne!(with_stages["stages"], of_swarm["stages"], "{flags}");
     }
     assert!(explore(&folder, tour, 0)["explorations"].is_u64());
 }

@@ -219,7 +219,7 @@ fn a_write_that_times_out_is_not_stuck() {
     check(
         line,
         1,
-        "VIOLATED: no loss was found, but",
+        "DELAYED: no loss was found, but",
         &["until a timeout", "refused-expansion"],
     );
 }
@@ -323,7 +323,7 @@ fn a_setting_that_the_release_lacks_stands_in_the_verdict() {
 fn the_number_of_replicas_is_not_blamed_if_all_brokers_lose_power() {
     check(
         "check tour --release 4.3 --set replication.factor=1 --faults power-all=1",
-        0,
+        1,
         "LOST",
         &["no number of replicas keeps it"],
     );

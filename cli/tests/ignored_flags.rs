@@ -97,7 +97,7 @@ fn a_preset_of_sim_ron_or_of_a_variable_is_a_default_for_scenarios() {
     folder.write("sim.ron", "(preset: \"kip-101\")");
     assert_eq!(folder.sim(&["replay", TRACE]).stdout, replayed.stdout);
     assert_eq!(folder.sim(&compare).stdout, compared.stdout);
-    for line in ["lab list", "list releases", "spec trunc-hw"] {
+    for line in ["lab list", "list releases", "spec kip-320"] {
         let ran = folder.line(line);
         assert_eq!(ran.code, 0, "sim {line}\n{}", ran.stderr);
     }

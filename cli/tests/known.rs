@@ -60,7 +60,7 @@ fn a_reassignment_loses_a_record_without_a_fault_unless_it_adds_one_replica_or_h
     assert_eq!(names(&lost["known"]["violations"]), ["forgotten-proposal"]);
     for safe in ["two.ron --set proposal_kept=on", "one.ron"] {
         let checked = answer(&folder, &format!("check {safe} --jobs 1"), 0);
-        assert_eq!(checked["verdict"], "holds", "{safe}");
+        assert_eq!(checked["answer"], "HOLDS", "{safe}");
     }
 }
 
@@ -76,20 +76,22 @@ fn a_late_report_of_a_disk_is_named_and_the_search_goes_on() {
     assert_eq!(row["known"]["kind"], "defect");
     let expected = answer(&folder, &format!("{line} --expect violates"), 0)["results"][0].take();
     assert_eq!(expected["known"]["name"], "late-directory");
-    answer(&folder, &format!("{line} --set report_elects=on"), 0);
+    answer(&folder, &format!("{line} --set report_elects=on --fail-on bug"), 0);
 }
 
 #[test]
 fn the_defects_that_kafkas_classes_have_shown_first_are_named_and_the_search_goes_on() {
-    for (file, name, fix) in [
-        ("two-restarts.ron", "late-registration", "registration_order=on"),
-        ("near-reader.ron", "stale-follower", "ignored_offsets_resent=on"),
+    // Without a producer, the first scenario cannot show that no record is lost.
+    for (file, name, fix, with_fix) in [
+        ("two-restarts.ron", "late-registration", "registration_order=on", 3),
+        ("near-reader.ron", "stale-follower", "ignored_offsets_resent=on", 0),
     ] {
         let folder = folder_with(file);
         let line = format!("explore {file} --sampler explorer --runs 3");
         let row = answer(&folder, &line, 1)["results"][0].take();
         assert_eq!(names(&row["violations"]), [name]);
-        answer(&folder, &format!("{line} --set {fix}"), 0);
+        let fixed = answer(&folder, &format!("{line} --set {fix}"), with_fix);
+        assert!(fixed["results"][0]["property"].is_null(), "{fixed}");
     }
 }
 
@@ -266,8 +268,8 @@ fn an_exploration_that_exercises_nothing_is_inconclusive() {
         r#"(name: "idle", control: Kraft(controllers: [101]), brokers: [1])"#,
     );
     assert_eq!(
-        answer(&folder, "explore idle.ron", 3)["results"][0]["verdict"],
-        "inconclusive"
+        answer(&folder, "explore idle.ron", 3)["results"][0]["answer"],
+        "INCONCLUSIVE"
     );
     assert_eq!(answer(&folder, "check idle.ron", 3)["hollow"], true);
 }

@@ -231,12 +231,21 @@ fn a_follower_of_0_11_halts_or_diverges_if_a_power_loss_has_emptied_the_log_of_i
         (416_300_200, "VIOLATED isr-recovers"),
         (416_300_041, "VIOLATED isr-complete"),
     ] {
-        let run = |preset| Folder::new().line(&format!("run 15-power-loss --seed {seed} --release {preset}"));
+        let run = |preset| {
+            Folder::new().line(&format!(
+                "run 15-power-loss --seed {seed} --release {preset} --expect any"
+            ))
+        };
         let old = run("zk-0.11").stdout;
         assert!(
             old.contains("broker 2 keeps what is below offset 0") && old.contains(violation),
             "{old}"
         );
-        assert_eq!(run("zk-2.5").code, 0);
+        let fixed = run("zk-2.5");
+        assert!(
+            fixed.code == 0 && !fixed.stdout.contains("VIOLATED isr"),
+            "{}",
+            fixed.stdout
+        );
     }
 }

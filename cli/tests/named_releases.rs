@@ -53,7 +53,14 @@ fn folder() -> Folder {
 #[track_caller]
 fn output(folder: &Folder, line: &str) -> String {
     let ran = folder.line(line);
-    assert_eq!(ran.code, 0, "sim {line}\n{}{}", ran.stdout, ran.stderr);
+    let has_loss = line.starts_with("run ") && ran.stdout.contains(" LOST: ");
+    assert_eq!(
+        ran.code,
+        i32::from(has_loss),
+        "sim {line}\n{}{}",
+        ran.stdout,
+        ran.stderr
+    );
     ran.stdout
 }
 

@@ -107,9 +107,9 @@ fn an_old_python_skips_the_script_and_its_test_unless_tools_are_required() {
 
 #[test]
 fn the_control_with_zookeeper_servers_is_clean_with_a_seed_that_restarts_a_broker() {
-    let flags = "--sampler pct --seed 416312204 --runs 1";
+    let flags = "--sampler pct --seed 416312204 --runs 40";
     let answer = explore("scenarios/worlds/every-fault-zk-servers.ron", flags);
-    assert_eq!(answer["results"][0]["verdict"], "none-found");
+    assert_eq!(answer["results"][0]["answer"], "none found");
 }
 
 /// In both traces, the ZooKeeper client of a broker that has exited connects to a server, and the next process takes the response for

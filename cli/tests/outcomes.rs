@@ -74,17 +74,17 @@ pub fn check(line: &str, code: i32, expected: &[&str]) -> Value {
 }
 
 #[test]
-fn acks_one_loses_a_record_with_one_crash_and_keeps_its_verdict_and_exit_code() {
-    for (verb, verdict) in [("explore", "none-found"), ("check", "holds")] {
+fn acks_one_loses_a_record_with_one_crash() {
+    for verb in ["explore", "check"] {
         let line = format!("{verb} orders.ron --set acks=1 --faults kill=1");
-        let result = check(&line, 0, &["lost: acks=1", "duplicated: enable.idempotence=false"]);
-        assert_eq!(result["verdict"], verdict);
+        let result = check(&line, 1, &["lost: acks=1", "duplicated: enable.idempotence=false"]);
+        assert_eq!(result["answer"], "LOST");
         assert_eq!(result["helps"]["flags"], "--set acks=all");
         assert_eq!(result["helps"]["exhaustive"], true);
     }
     check(
         "explore orders.ron --set acks=1 --faults kill=1 --sampler swarm --runs 300",
-        0,
+        1,
         &["lost: acks=1"],
     );
 }
@@ -113,7 +113,7 @@ fn an_answer_fits_a_screen_and_its_row_again_repeats_it() {
 
 #[test]
 fn acks_zero_loses_a_record_with_a_broken_connection() {
-    let result = check("explore orders.ron --set acks=0 --faults reset=1", 0, &["lost: acks=0"]);
+    let result = check("explore orders.ron --set acks=0 --faults reset=1", 1, &["lost: acks=0"]);
     assert_eq!(result["outcomes"][0]["property"], "no-sent-loss");
     check(
         "check orders.ron --set acks=0 --faults kill=0 --property no-sent-loss",
@@ -172,7 +172,7 @@ fn an_unclean_election_removes_a_record_that_was_read() {
     let line = format!("explore vanishing-read.ron --property reads-stable {SHORT}");
     let result = check(
         &line,
-        0,
+        1,
         &["read-then-gone: unclean election", "lost: unclean election"],
     );
     assert_eq!(result["outcomes"][0]["property"], "no-read-loss");
@@ -233,7 +233,9 @@ fn each_threshold_fails_for_its_causes() {
             "explore orders.ron --set acks=1 --faults kill=1 --sampler swarm --runs 50",
             [0, 0, 1],
         ),
-        ("check orders.ron --faults reset=1", [0, 0, 1]),
+        // A duplicate that the settings allow fails only if the user asks about it.
+        ("check orders.ron --faults reset=1", [0, 0, 0]),
+        ("check orders.ron --faults reset=1 --property no-duplicate", [0, 0, 1]),
         ("explore expected.ron --sampler swarm --runs 100", [0, 1, 1]),
         (
             "explore expected.ron --release 4.4 --set truncation=high-watermark --sampler explorer",
@@ -560,11 +562,8 @@ fn loses(release: &str, is_weak: &[bool]) -> bool {
     );
     let ran = Folder::new().line(&format!("{line} --expect violates --format json"));
     let checked: Value = serde_json::from_str(&ran.stdout).unwrap();
-    assert!(
-        checked["verdict"] == "violated" || checked["verdict"] == "holds",
-        "{line}"
-    );
-    checked["verdict"] == "violated"
+    assert!(checked["answer"] != "INCONCLUSIVE", "{line}");
+    checked["property"].is_string()
 }
 
 proptest! {

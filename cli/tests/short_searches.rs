@@ -32,15 +32,15 @@ fn two_stalled_disks_leave_the_leader_alone_in_the_isr() {
 }
 
 #[test]
-fn a_broker_of_the_tour_crashes_before_its_disk_is_wiped() {
+fn the_explorer_wipes_the_disk_of_a_running_broker() {
     let line = format!("explore tour --release 4.4 {ONE_REPLICA} --faults wipe=1 --sampler explorer --runs 1");
-    check(&line, 0, &["lost: only one copy promised"]);
+    check(&line, 1, &["lost: only one copy promised"]);
 }
 
 #[test]
 fn a_check_with_a_checkpoint_names_an_allowed_loss() {
     let line = format!("check two-kills --release 4.4 {ONE_REPLICA} --faults power=1 --checkpoint saved");
-    check(&line, 0, &["lost: only one copy promised"]);
+    check(&line, 1, &["lost: only one copy promised"]);
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn a_harm_that_the_settings_allow_comes_before_a_bug_with_the_same_faults() {
 fn a_check_that_ends_at_once_still_tries_the_timeouts() {
     let line = "check tour --release 4.4 --faults slow-disk=1,kill=1";
     let result = check(line, 1, &["lost: forgotten-proposal"]);
-    assert_eq!(result["verdict"], "violated");
+    assert_eq!(result["answer"], "LOST");
     assert_eq!(result["trace"], result["outcomes"][0]["trace"]);
     for flag in ["--fail-on new", "--expect any", "--expect violates"] {
         check(&format!("{line} {flag}"), 0, &["lost: forgotten-proposal"]);

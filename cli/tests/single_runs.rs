@@ -91,7 +91,7 @@ fn a_property_that_was_not_evaluated_is_not_ok() {
 fn the_summary_begins_with_the_lost_record_and_the_offline_partition() {
     let expected = "\nverdict     LOST: bill-1 was acknowledged, and is gone (allowed: a single in-sync replica)\n\
         also        STUCK: bills-0 has no leader, although all its replicas run (allowed: no replica is eligible)\noutages ";
-    check(NEW_DISK, "run a.ron", 0, &[expected]);
+    check(NEW_DISK, "run a.ron", 1, &[expected]);
 }
 
 #[test]

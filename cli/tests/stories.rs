@@ -216,7 +216,7 @@ fn each_list_finds_a_bug_by_its_name_alias_or_ticket() {
 #[test]
 fn a_file_without_a_release_is_validated_for_the_release_of_the_flag() {
     let line = format!(
-        "explore {} --release 1.1 --sampler swarm --runs 1 --expect any",
+        "explore {} --release 1.1 --sampler swarm --runs 50  --expect any",
         input("zookeeper.ron")
     );
     has(&line, &["model of Kafka 1.1 (ZooKeeper)"]);

@@ -58,7 +58,7 @@ fn remote_storage_is_disabled_only_with_the_consent_to_delete() {
 
 #[test]
 fn an_unfinished_rebuild_leaves_an_electable_replica_without_epochs() {
-    let line = "run the-only-copy --property epochs-complete";
+    let line = "run the-only-copy --property epochs-complete --expect holds";
     let ran = Folder::new().line(line);
     assert_eq!(ran.code, 1, "{}{}", ran.stdout, ran.stderr);
     assert!(ran.stdout.contains("broker 3 can be elected"), "{}", ran.stdout);

@@ -58,7 +58,7 @@ fn a_broker_that_lacks_a_folder_after_a_clean_stop_makes_all_replicas_lose_every
         "2 F  empty",
         "3 F  empty",
     ];
-    check(&run(commands, ""), 0, &parts);
+    check(&run(commands, ""), 1, &parts);
 }
 
 /// KIP-858.
@@ -95,7 +95,7 @@ fn an_emptied_directory_must_be_formatted_before_its_broker_starts() {
 fn the_next_record_gets_the_offset_of_a_truncated_batch() {
     let notes = format!("{}.consume topic1-0\n", include_str!("disks/lost-tail.sh"));
     let ran = run_file("notes.sh", &notes, "--release zk-3.9");
-    check(&ran, 0, &["is gone: value9", "$ .consume", "8:value8\n9:again"]);
+    check(&ran, 1, &["is gone: value9", "$ .consume", "8:value8\n9:again"]);
 }
 
 /// KAFKA-16452.
@@ -111,7 +111,7 @@ fn a_tiered_leader_without_its_checkpoints_rejects_its_follower_up_to_3_7() {
 #[test]
 fn a_follower_of_0_10_appends_offsets_that_it_has() {
     let ran = run_file("overlap.ron", include_str!("disks/overlap.ron"), "--seed 1 --show logs");
-    check(&ran, 0, &["its offsets go back from 3 to 2"]);
+    check(&ran, 1, &["its offsets go back from 3 to 2"]);
 }
 
 #[test]

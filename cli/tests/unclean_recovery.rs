@@ -23,7 +23,7 @@ fn is_lost(ran: &Ran) -> bool {
 fn a_balanced_recovery_keeps_the_record_that_the_last_known_leader_has_lost() {
     let folder = Folder::new();
     assert!(is_lost(&folder.line("run two-unclean-shutdowns")));
-    let ran = folder.line("run two-unclean-shutdowns --set unclean.recovery.strategy=Balanced");
+    let ran = folder.line("run two-unclean-shutdowns --set unclean.recovery.strategy=Balanced --expect holds");
     assert!(
         !is_lost(&ran) && ran.stdout.contains("leader none -> 2"),
         "{}",

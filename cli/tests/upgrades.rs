@@ -283,7 +283,8 @@ fn auto_join_replaces_a_disk_and_only_a_stopped_voter_stays_removed() {
 fn an_old_broker_gives_the_cluster_its_levels_and_a_warning() {
     let folder = Folder::new();
     folder.write("old-broker.ron", include_str!("upgrades/old-broker.ron"));
-    let ran = folder.line("explore old-broker.ron --property isr-complete --sampler swarm --runs 300 --seed 1");
+    let ran =
+        folder.line("explore old-broker.ron --property isr-complete --sampler swarm --runs 300 --seed 1 --fail-on bug");
     assert!(
         ran.stderr.contains("Kafka would refuse a node of 3.6"),
         "{}",

@@ -51,7 +51,7 @@ fn a_raised_minimum_loses_a_record_unless_the_elr_is_off() {
     let folder = folder_with("raised-min-isr");
     let (text, _) = check(&folder, "case.ron", 1);
     assert_first_line(&text, "LOST: one crash, one timeout and one changed setting can lose");
-    assert_eq!(answer(&folder, "case.ron --set elr=off")["verdict"], "holds");
+    assert_eq!(answer(&folder, "case.ron --set elr=off")["answer"], "HOLDS");
 }
 
 #[test]
@@ -74,50 +74,42 @@ fn a_raised_minimum_is_found_in_the_world_with_every_command() {
 fn an_elr_that_is_kept_without_a_leader_loses_a_record_under_a_lower_minimum() {
     let folder = folder_with("kept-elr");
     assert_eq!(answer(&folder, "case.ron")["property"], "no-committed-loss");
-    assert_eq!(answer(&folder, "case.ron --set elr_leaderless=off")["verdict"], "holds");
+    assert_eq!(answer(&folder, "case.ron --set elr_leaderless=off")["answer"], "HOLDS");
     assert_eq!(
-        answer(&folder, "case.ron --set elr_cleared_by_election=on")["verdict"],
-        "holds"
+        answer(&folder, "case.ron --set elr_cleared_by_election=on")["answer"],
+        "HOLDS"
     );
 }
 
 #[test]
 #[ignore = "slow"]
-fn a_loss_that_kafka_accepts_is_named_with_a_trace_by_both_engines() {
-    for engine in ["", "--reduce eager"] {
+fn a_loss_that_kafka_allows_is_named_with_a_trace_by_both_engines() {
+    for engine in ["", "--reduce eager", "--checkpoint kept"] {
         let folder = folder_with("one-copy-left");
-        let (text, answer) = check(&folder, &format!("case.ron {engine}"), 0);
+        let (text, answer) = check(&folder, &format!("case.ron {engine}"), 1);
         assert_first_line(
             &text,
             "LOST: one crash and one power loss can lose an acknowledged record",
         );
-        assert_eq!(
-            [&answer["verdict"], &answer["accepted_loss"]["verdict"]],
-            ["holds", "found"]
-        );
-        let replayed = folder.line(&format!(
-            "replay {}",
-            answer["accepted_loss"]["trace"].as_str().unwrap()
-        ));
+        let replayed = folder.line(&format!("replay {}", answer["outcomes"][0]["trace"].as_str().unwrap()));
         assert!(
             replayed.stdout.contains("VIOLATED no-acked-loss"),
             "{}",
             replayed.stdout
         );
     }
-    let folder = folder_with("one-copy-left");
     assert_eq!(
-        answer(&folder, "case.ron --faults kill=1")["accepted_loss"]["verdict"],
-        "none"
+        answer(&folder_with("one-copy-left"), "case.ron --faults kill=1")["answer"],
+        "HOLDS"
     );
-    let (text, saved) = check(&folder, "case.ron --checkpoint kept", 0);
-    assert_eq!(saved["accepted_loss"]["verdict"], "undecided");
-    assert!(text.starts_with("verdict    LOST"), "{text}");
-    let (text, _) = check(&folder, "case.ron --faults kill=1 --checkpoint kept", 0);
-    assert!(
-        !text.contains("no acknowledged record is lost") && text.contains("`--property no-acked-loss`"),
-        "{text}"
-    );
+}
+
+#[test]
+fn a_saved_search_that_has_not_looked_for_allowed_losses_is_inconclusive() {
+    let line = "smallest --faults power=1,timeout=0 --checkpoint";
+    let (text, _) = check(&Folder::new(), &format!("{line} kept"), 3);
+    assert!(text.contains("`--property no-acked-loss`"), "{text}");
+    check(&Folder::new(), &format!("{line} kept --property no-acked-loss"), 0);
 }
 
 #[test]
@@ -139,7 +131,7 @@ fn idempotence_is_checked_by_default_and_listed_if_it_is_left_out() {
 
 #[test]
 fn faults_that_the_flag_drops_are_named() {
-    let (text, answer) = check(&folder_with("raised-min-isr"), "case.ron --faults power=1 -v", 0);
+    let (text, answer) = check(&folder_with("raised-min-isr"), "case.ron --faults power=1 -v", 1);
     assert!(
         text.contains("leaves out these faults of the scenario: crash=1,timeout=1,admin=1\n"),
         "{text}"
@@ -155,12 +147,12 @@ fn a_cluster_that_never_acknowledges_a_record_is_inconclusive() {
         let (text, answer) = check(&folder_with("never-acknowledged"), &format!("case.ron {engine}"), 3);
         assert_first_line(&text, "INCONCLUSIVE: no record is ever acknowledged");
         assert_eq!(
-            [&answer["verdict"], &answer["hollow"]],
-            [&json!("inconclusive"), &json!(true)]
+            [&answer["answer"], &answer["hollow"]],
+            [&json!("INCONCLUSIVE"), &json!(true)]
         );
     }
     let of_leaders = answer(&folder_with("never-acknowledged"), "case.ron --property leader-in-isr");
-    assert_eq!(of_leaders["verdict"], "holds");
+    assert_eq!(of_leaders["answer"], "HOLDS");
 }
 
 #[test]
@@ -182,7 +174,7 @@ fn fair_cycles_are_decided_in_a_world_whose_graph_would_not_fit_the_memory() {
 fn a_depth_first_search_decides_liveness_too() {
     let folder = Folder::new();
     let found = answer(&folder, "kafka-13959 --small --search dfs");
-    assert_eq!([&found["verdict"], &found["liveness"]], ["violated", "violated"]);
+    assert_eq!([&found["answer"], &found["liveness"]], ["STUCK", "violated"]);
 }
 
 #[test]

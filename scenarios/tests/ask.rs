@@ -9,7 +9,7 @@ use scenarios::ask::{self, Host, Question};
 use scenarios::ask::{Progress, Stop};
 use scenarios::builtin;
 use scenarios::diagnosis::answer::{Exit, Outcome, Verdict};
-use sim_formats::scenario::schema::{Client, FailOn, Faults, Scenario, Start};
+use sim_formats::scenario::schema::{Client, Faults, Scenario, Start};
 
 /// Returns the tour under Kafka 4.4 with one crash.
 fn tour(acks: &str) -> Scenario {
@@ -44,15 +44,13 @@ fn the_library_gives_the_second_answer_of_the_readme() {
         "{text}"
     );
     assert!(readme.contains(&start.join("\n")), "{text}");
-    assert_eq!(findings.exit, Exit::Expected);
+    assert_eq!(findings.exit, Exit::Unexpected);
 }
 
 #[test]
 fn both_searches_give_the_same_outcome_and_the_same_exit_code() {
     for (acks, harm, exit) in [("1", Some(Harm::Lost), Exit::Unexpected), ("all", None, Exit::Expected)] {
-        let mut scenario = with_one_record(tour(acks));
-        scenario.fail_on = Some(FailOn::Any);
-        let question = Question::new(scenario).unwrap();
+        let question = Question::new(with_one_record(tour(acks))).unwrap();
         let explored = ask::explore(&question, &()).unwrap();
         let checked = ask::check(&question, &()).unwrap();
         for (answer, code) in [(&explored.answer, explored.exit), (&checked.answer, checked.exit)] {

@@ -55,7 +55,7 @@ fn scenario(rest: &str) -> String {
 /// Returns a folder with the trace of a lost record.
 fn with_trace() -> (Folder, String) {
     let folder = Folder::new();
-    let ran = folder.line("explore tour --release hw-truncation --seed 7");
+    let ran = folder.line("explore tour --release hw-truncation --seed 7 --expect violates");
     assert_eq!(ran.code, 0, "{}", ran.stderr);
     let files = folder.files();
     let trace = files.first().expect("explore keeps the trace of what it finds");

@@ -298,7 +298,7 @@ fn a_file_that_is_there_already_is_not_written_over() {
         .find(|path| path.starts_with("out/"))
         .expect("it was kept there");
     folder.write(&path, "mine\n");
-    let ran = folder.line("explore tour --release hw-truncation --seed 7 -v");
+    let ran = folder.line("explore tour --release hw-truncation --seed 7 --expect violates -v");
     assert_eq!(ran.code, 0);
     assert_eq!(folder.read(&path), "mine\n");
     assert!(

@@ -23,10 +23,12 @@ mod zookeeper;
 use std::fs;
 use std::path::Path;
 
+use checker::explore::{Plan, SamplerKind, explore};
+use models::config::TimeModel;
 use sim_cluster::play::{Options, Played, Until, event_lines, play};
 use sim_formats::build::names;
 use sim_formats::scenario::load::load;
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{Expectation, Scenario};
 
 /// Loads the scenario of a case.
 fn scenario(name: &str) -> Scenario {
@@ -76,4 +78,31 @@ fn events(played: &Played) -> String {
 /// Returns the first event line that contains a text.
 fn line<'e>(events: &'e str, text: &str) -> Option<&'e str> {
     events.lines().find(|line| line.contains(text))
+}
+
+/// Runs only these seeds, and checks the properties against the expectation. The default stages would find other bugs of the scenario.
+#[track_caller]
+fn check_single_runs(scenario: &Scenario, seeds: std::ops::Range<u64>) {
+    let mut scenario = scenario.clone();
+    let expected = match scenario.expect.clone() {
+        Expectation::Violates(property) => Some(property),
+        _ => None,
+    };
+    // Another property may fail before the expected one.
+    if let Some(property) = &expected {
+        scenario.properties = vec![property.clone()];
+    }
+    let built = sim_formats::build::build(&scenario, Some(TimeModel::Free)).unwrap();
+    let plan = Plan {
+        sampler: SamplerKind::Swarm,
+        first_seed: seeds.start,
+        runs: seeds.end - seeds.start,
+        steps_max: scenario.bounds.steps.unwrap_or(scenarios::ask::STEPS_MAX) as usize,
+        ..built.plan()
+    };
+    let tried = explore(&plan, &mut |_, _| std::ops::ControlFlow::Continue(()));
+    assert_eq!(
+        tried.first.map(|(_, found)| found.violation.property),
+        expected.as_deref()
+    );
 }

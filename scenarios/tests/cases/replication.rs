@@ -4,7 +4,6 @@ use models::World;
 use models::state::log::Log;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Offset, Partition};
-use scenarios::testing::check_seeds;
 use sim_cluster::play::Played;
 use sim_core::Span;
 use sim_formats::scenario::config_value::ConfigValue;
@@ -111,7 +110,7 @@ fn reads_stay_below_the_high_watermark_where_they_look_once() {
     ] {
         preset.clone_into(&mut scenario.preset);
         scenario.expect = expect;
-        check_seeds(&scenario, 0..100);
+        super::check_single_runs(&scenario, 0..100);
     }
 }
 

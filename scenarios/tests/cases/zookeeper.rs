@@ -5,7 +5,6 @@ use models::World;
 use models::state::replica::Role;
 use models::state::slots::{Slot, Value};
 use models::terms::ids::{BrokerId, Partition};
-use scenarios::testing::check_seeds;
 use sim_cluster::Entry;
 use sim_cluster::play::Played;
 use sim_core::Span;
@@ -90,11 +89,11 @@ fn a_topic_whose_brokers_are_down_is_created_and_gets_a_leader_later() {
 #[test]
 fn a_broker_that_was_elected_without_a_response_recognises_its_election() {
     let mut scenario = scenario("elected-controller-idle-zk");
-    check_seeds(&scenario, 470..480);
+    super::check_single_runs(&scenario, 470..480);
     let idle = ConfigValue::Text("off".to_owned());
     scenario.switches.insert("elected_controller_starts".to_owned(), idle);
     scenario.expect = Expectation::Violates("leader-returns".to_owned());
-    check_seeds(&scenario, 470..480);
+    super::check_single_runs(&scenario, 470..480);
 }
 
 #[test]
@@ -151,4 +150,19 @@ fn a_broker_registers_again_after_its_zookeeper_server_has_died_during_its_pause
     let played = played("server-dies-in-pause-zk", None, 0);
     assert!(when(&played, "broker 2 registers") > Span::from_s(60));
     assert_eq!(violated(&played), None);
+}
+
+#[test]
+fn a_zookeeper_request_is_sent_once() {
+    super::check_single_runs(&scenario("repeated-zk-requests"), 6393..6394);
+}
+
+#[test]
+fn a_closed_zookeeper_connection_carries_no_request() {
+    super::check_single_runs(&scenario("repeated-zk-requests"), 12292..12293);
+}
+
+#[test]
+fn a_write_to_a_topic_that_is_being_deleted_may_wait() {
+    super::check_single_runs(&scenario("write-to-deleted-topic-zk"), 17875..17876);
 }

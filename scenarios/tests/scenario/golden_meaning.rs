@@ -481,16 +481,16 @@ fn nodes_and_their_ids() {
     );
     check_sample(
         "\"broker-2-down\"",
-        "\"../Secret\"",
+        "\"../Escape\"",
         expect![[r#"
-        error[scenario]: `../Secret` cannot be the name of a scenario
-         --> lab.ron:2:11
-          |
-        2 |     name: "../Secret",
-          |           ^^^^^^^^^^^
-          = help: it becomes part of file names: up to 80 of a-z, 0-9, `-`, `_` and `.`,
-                  the first a letter or digit
-    "#]],
+            error[scenario]: `../Escape` cannot be the name of a scenario
+             --> lab.ron:2:11
+              |
+            2 |     name: "../Escape",
+              |           ^^^^^^^^^^^
+              = help: it becomes part of file names: up to 80 of a-z, 0-9, `-`, `_` and `.`,
+                      the first a letter or digit
+        "#]],
     );
     check_sample(
         "version: 1",

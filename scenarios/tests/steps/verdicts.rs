@@ -451,7 +451,7 @@ fn a_setting_that_the_model_lacks_keeps_a_file_from_passing() {
         ("lost", Verdict::AsExpected),
         ("lost\nnever: m1 is stored twice", Verdict::Inconclusive),
     ] {
-        let lines = format!("broker 3 shuts down\n{loss} {fate}");
+        let lines = format!("broker 2 shuts down\nbroker 2 starts\nthe ISR is 1,2\n{loss} {fate}");
         check("controlled.shutdown.enable=false, acks=1", &lines, verdict);
     }
 }

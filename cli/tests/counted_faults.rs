@@ -1,14 +1,10 @@
-//! Tests that one more allowed fault hides no loss, and that a verdict counts exactly the faults of its story.
-//!
-//! `MORE_FAULTS_SEED` and `MORE_FAULTS_CASES` choose the questions of the slow test.
+//! Tests that each fault has one meaning, and that a verdict counts exactly the faults of its story.
 
 use std::collections::BTreeMap;
 
 use models::config::TimeModel;
 use models::terms::Event;
 use models::terms::faults::Fault;
-use rand_chacha::ChaCha8Rng;
-use rand_chacha::rand_core::{Rng, SeedableRng};
 use serde_json::{Value, json};
 use sim_core::Action;
 use sim_explorer::Timeouts;
@@ -17,28 +13,6 @@ use sim_formats::trace::{TraceFile, what_is_spent};
 
 use crate::folder::Folder;
 
-const RELEASES: [&str; 9] = [
-    "zk-0.10", "zk-1.1", "zk-2.5", "zk-3.9", "3.3", "3.6", "3.9", "4.1", "4.4",
-];
-const FAULTS: [&str; 17] = [
-    "crash",
-    "crash",
-    "power",
-    "power",
-    "wipe",
-    "stop",
-    "pause",
-    "cut",
-    "cut-one-way",
-    "timeout",
-    "reset",
-    "late",
-    "slow-disk",
-    "dir-fail",
-    "full-disk",
-    "shorten",
-    "restore",
-];
 const ONE_REPLICA: &str = r#"(
     name: "one", release: "kraft-4.4", control: Kraft(controllers: [101]), brokers: [1],
     topics: [(name: "t", assignment: [[1]])],
@@ -77,7 +51,7 @@ fn faults_of_loss(line: &str) -> Value {
 }
 
 #[track_caller]
-fn check_faults(folder: &Folder, loss: &Value, line: &str) {
+pub fn check_faults(folder: &Folder, loss: &Value, line: &str) {
     let named: BTreeMap<String, u8> = serde_json::from_value(loss["faults"].clone()).unwrap();
     let path = loss["trace"].as_str().unwrap();
     let mut trace = TraceFile::parse(path, &folder.read(path)).unwrap();
@@ -186,70 +160,4 @@ fn the_verdict_of_a_script_counts_a_cut_from_the_controller() {
 fn the_verdict_of_a_script_counts_no_crash_for_a_wipe() {
     let line = "explore script.ron --set replication.factor=1 --set min.insync.replicas=1 --faults wipe=1 --property no-acked-loss";
     assert_eq!(faults_of_loss(line), json!({"wipe": 1}));
-}
-
-/// Draws the questions of one seed.
-struct Questions(ChaCha8Rng);
-
-impl Questions {
-    fn pick<T: Copy>(&mut self, all: &[T]) -> T {
-        all[self.0.next_u32() as usize % all.len()]
-    }
-
-    fn cluster(&mut self, replicas: &[u8]) -> String {
-        let release = self.pick(&RELEASES);
-        let replicas = self.pick(replicas);
-        let min_isr = self.pick(&[1, 2, 2]).min(replicas);
-        let acks = self.pick(&["all", "all", "all", "all", "1"]);
-        let unclean = self.pick(&[false, false, false, true]);
-        format!(
-            "--release {release} --set replication.factor={replicas} --set min.insync.replicas={min_isr} --set acks={acks} \
-             --set unclean.leader.election.enable={unclean}"
-        )
-    }
-}
-
-/// Allows one fault after the other in each cluster, and checks each answer that follows a loss.
-fn check_law(seed: u64, cases: u64, replicas: &[u8], faults_max: usize) {
-    let mut questions = Questions(ChaCha8Rng::seed_from_u64(seed));
-    let mut pairs = 0;
-    for _ in 0..cases {
-        let cluster = questions.cluster(replicas);
-        let mut budget: BTreeMap<&str, u8> = BTreeMap::new();
-        let mut lost_with = None;
-        for _ in 0..faults_max {
-            *budget.entry(questions.pick(&FAULTS)).or_default() += 1;
-            let faults: Vec<String> = budget.iter().map(|(kind, number)| format!("{kind}={number}")).collect();
-            let line = format!("explore tour {cluster} --faults {}", faults.join(","));
-            let folder = folder();
-            let (answer, code) = ask(&folder, &line);
-            if let Some(smaller) = &lost_with {
-                assert_ne!(code, 0, "`{smaller}` loses a record, but `{line}` does not");
-                pairs += 1;
-            }
-            let loss = &answer["outcomes"][0];
-            if answer["answer"] == "LOST" && loss["further_crashes"] == 0 {
-                check_faults(&folder, loss, &line);
-                lost_with = Some(line);
-            }
-        }
-    }
-    assert!(pairs > 0, "no question of the seed {seed} loses a record");
-}
-
-#[test]
-fn one_more_fault_hides_no_loss_in_a_small_cluster() {
-    check_law(0, 4, &[1, 2], 2);
-}
-
-#[test]
-#[ignore = "slow"]
-fn one_more_fault_hides_no_loss() {
-    let number = |name, default| std::env::var(name).map_or(default, |text| text.parse().expect("a number"));
-    check_law(
-        number("MORE_FAULTS_SEED", 1),
-        number("MORE_FAULTS_CASES", 12),
-        &[2, 3, 3, 3],
-        4,
-    );
 }
