@@ -136,6 +136,9 @@ def losses(result: Json) -> list[Json]:
 
 def search(sim: Ask, question: str) -> list[Json]:
     """Returns the losses of the first seed that finds any. One seed can miss a narrow race, so three must find no loss."""
+    # The page has its own columns for lagging followers.
+    if not re.search("timeout=|expiry=", question):
+        question = re.sub(r"--faults (\S+)", r"--faults \1,timeout=0", question)
     results = (sim(f"explore {question} --seed {seed}")["results"][0] for seed in range(3))
     return next(filter(None, map(losses, results)), [])
 

@@ -35,7 +35,8 @@ def determinism(run: Run) -> None:
 
 def count(run: Run, states: int, arguments: str) -> None:
     answer = run.ask("spec", *arguments.split())
-    if answer.has_exit():
+    # The specifications before KIP-320 are violated.
+    if answer.has_exit((0, 1)):
         answer.expect(answer.json["distinct"] == states, f"{answer.json['distinct']:,} distinct states instead of {states:,}")
 
 

@@ -99,7 +99,7 @@ def has_power_loss(file: Path) -> bool:
 
 def has_spared_records(file: Path, usual: Answer, answer: Answer) -> bool:
     """The seed decides how much unflushed data survives a power loss. If all of it does, a script that expects a loss shows none."""
-    expects_loss = usual.exit == 0 and usual.json["property"] == "no-committed-loss"
+    expects_loss = usual.exit == 0 and usual.json["answer"] == "LOST"
     shows_none = answer.exit == 3 and answer.json["property"] is None and "stopped" not in answer.json
     return has_power_loss(file) and expects_loss and shows_none
 
@@ -145,10 +145,9 @@ def presets(run: Run) -> None:
     names = [item["name"] for item in run.ask("list", "releases").json["items"]]
     run.require(bool(names), "`sim list releases` has no items")
     for name in names:
-        # The default world of `sim check` has a KRaft controller.
-        world = [Path(__file__).with_name("smallest-zookeeper.ron")] if name.startswith("zk-") else []
-        answer = run.ask("check", *world, "--release", name, "--out", run.settings.out)
-        # The default world expects a loss under the rules before KIP-101.
+        # The scenario `smallest` has a KRaft controller.
+        world: Word = Path(__file__).with_name("smallest-zookeeper.ron") if name.startswith("zk-") else "smallest"
+        answer = run.ask("check", world, "--release", name, "--faults", "crash=1,timeout=0", "--out", run.settings.out)
         if answer.has_exit():
             run.say(f"  {answer.json['answer']} in {answer.json['distinct_states']:,} states")
 

@@ -17,7 +17,7 @@ def named_causes(sim: Path, bug: Bug, seed: int) -> list[tuple[str, str]] | None
         Path(folder, "world.ron").write_text(scenario(bug, is_fixed=False))
         flags = ["--no-config", "--format", "json"]
         explore = [str(sim), "explore", "world.ron", "--seed", str(seed), "--expect", "any", *flags]
-        trace = json.loads(subprocess.run(explore, cwd=folder, capture_output=True, check=True).stdout)["results"][0]["trace"]
+        trace = json.loads(subprocess.run(explore, cwd=folder, capture_output=True, check=False).stdout)["results"][0]["trace"]
         if trace is None:
             return None
         explained = subprocess.run([str(sim), "explain", trace, *flags], cwd=folder, capture_output=True, check=True)
