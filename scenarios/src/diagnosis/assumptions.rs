@@ -14,7 +14,7 @@ use crate::diagnosis::gaps::lacks_timeouts;
 pub enum Assumption {
     /// No running follower falls so far behind that it leaves the ISR.
     FollowersKeepUp,
-    /// Followers can leave the ISR, but only their fetches are late in those runs.
+    /// Followers can leave the ISR, but only their fetches and heartbeats are late in those runs.
     LagMeetsNoRace,
     /// The model never fails a single KRaft controller.
     ControllersWork,
@@ -52,7 +52,7 @@ impl Assumption {
                 "To let {} lag, add timeout={followers} to --faults",
                 counted(followers, "follower")
             ),
-            Self::LagMeetsNoRace => format!("For late messages beside lag, add timeout={followers} to --faults"),
+            Self::LagMeetsNoRace => format!("To try lag with races, add timeout={followers} to --faults"),
             Self::ControllersWork => "For a quorum that can fail, add --set controllers=3".to_owned(),
             Self::ZooKeeperKeepsData => return None,
         })
@@ -72,7 +72,7 @@ impl fmt::Display for Assumption {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::FollowersKeepUp => "the followers do not lag",
-            Self::LagMeetsNoRace => "other messages are on time while followers lag",
+            Self::LagMeetsNoRace => "lag does not coincide with a race",
             Self::ControllersWork => "the controllers do not fail",
             Self::ZooKeeperKeepsData => "ZooKeeper does not lose data",
         })

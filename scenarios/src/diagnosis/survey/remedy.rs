@@ -142,7 +142,7 @@ impl Survey<'_> {
             };
             let mut prices: Vec<&str> = changes.iter().filter_map(|change| price(change, &scenario)).collect();
             if scenario.control != self.scenario().control {
-                prices.push("That release needs a migration to KRaft");
+                prices.push("The upgrade needs a migration to KRaft");
             }
             Some(Remedy {
                 flags: changes.iter().map(flag).collect::<Vec<String>>().join(" "),
