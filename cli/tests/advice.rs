@@ -37,13 +37,9 @@ fn steps_without_an_expectation_begin_with_their_loss() {
 #[test]
 #[ignore = "slow"]
 fn loss_without_an_election_says_why_the_leader_has_stayed() {
-    let phrases = [
-        "is back before the controller has replaced it, so it still leads, without m1",
-        "exit code 0, because no checked property covers this loss",
-    ];
+    let phrases = ["is back before the controller has replaced it, so it still leads, without m1"];
     let line = "explore --release zk-3.9 --set min.insync.replicas=1 --faults power=1";
-    check(line, 0, &phrases, &[]);
-    check(&format!("{line} --fail-on bug"), 1, &phrases[..1], &["exit code"]);
+    check(line, 1, &phrases, &["exit code"]);
 }
 
 #[test]
@@ -55,7 +51,7 @@ fn story_shows_the_steps_that_are_no_faults() {
     ];
     check(
         "explore --release zk-2.0 --set acks=1 --faults pause=1",
-        0,
+        1,
         &of_pause,
         &[],
     );
@@ -94,7 +90,7 @@ fn blackout_is_not_blamed_on_min_insync_replicas() {
         let cause = "cause a limit of Kafka: brokers acknowledge a record before they flush it";
         check(
             &line,
-            0,
+            1,
             &[cause, "try --set flush.messages=1"],
             &["promise", "your settings"],
         );

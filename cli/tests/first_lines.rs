@@ -202,11 +202,11 @@ fn a_power_loss_that_loses_nothing_is_not_the_cause() {
 #[test]
 #[ignore = "slow"]
 fn a_record_that_returns_is_not_lost() {
-    for (verb, verdict) in [("explore", "none found"), ("check", "HOLDS")] {
+    for verb in ["explore", "check"] {
         check(
             &format!("{verb} tour --release 4.4 --faults kill=1,shorten=1"),
-            0,
-            verdict,
+            3,
+            "INCONCLUSIVE",
             &["can be missing until"],
         );
     }

@@ -153,7 +153,7 @@ fn an_audit_accepts_a_removed_topic_id_and_names_assumed_settings() {
 fn an_audit_ranks_fewer_required_replicas_below_more() {
     let folder = Folder::new();
     folder.write("table.txt", TABLE);
-    let ran = folder.line("audit table.txt --fixes --format json");
+    let ran = folder.line("audit table.txt --release 4.4 --fixes --format json");
     assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
     let json: Value = serde_json::from_str(&ran.stdout).expect("it is one object");
     let changes = json["groups"][0]["changes"].as_array().expect("there are changes");

@@ -256,11 +256,12 @@ fn first_command_searches_only_its_rows_and_names_each_file() {
 #[ignore = "slow"]
 fn exit_code_follows_the_answer_or_is_explained() {
     check(
-        "explore --release 4.4",
+        "explore",
         0,
-        &["LOST", "exit code 0, because the scenario expects this bug"],
+        &["LOST", "exit code 0, because this is a demonstration"],
         &[],
     );
+    check("explore --release 4.4", 1, &["LOST"], &["exit code"]);
     check(
         "explore --release 4.4 --faults crash=4,late=2",
         1,

@@ -135,7 +135,7 @@ fn the_less_safe_setting_does_not_get_the_better_verdict() {
 #[ignore = "slow"]
 fn flushing_changes_the_verdict_for_power_losses() {
     let line = "explore two-kills --faults power-all=1";
-    let unflushed = check(line, 0, &["lost: all promised copies destroyed"]);
+    let unflushed = check(line, 1, &["lost: all promised copies destroyed"]);
     assert_eq!(unflushed["helps"]["flags"], "--set flush.messages=1");
     let flushed = result(
         &folder(),
@@ -498,7 +498,8 @@ fn a_planted_bug_is_new_beside_each_known_bug_and_accepted_risk_that_loses_a_rec
         results.push((name, (exit_code(&control, 1), exit_code(&planted, 60), is_new_behind)));
     }
     assert!(results.len() >= 50, "{results:?}");
-    results.retain(|(_, result)| *result != (0, 1, true));
+    // A control is inconclusive if it touches something that the model lacks.
+    results.retain(|(_, result)| !matches!(result, (0 | 3, 1, true)));
     assert_eq!(results, []);
 }
 

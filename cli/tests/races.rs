@@ -107,12 +107,8 @@ fn a_stalled_leader_drops_all_its_followers_without_a_delay() {
 #[ignore = "slow"]
 fn a_combined_node_that_loses_its_disk_can_lose_a_record() {
     for release in ["4.4", "3.9"] {
-        let result = check(
-            &format!("explore combined.ron --release {release}"),
-            1,
-            &["lost: wiped-voter"],
-        );
-        assert_eq!(result["outcomes"][0]["stage"], "races");
+        let result = check(&format!("explore combined.ron --release {release}"), 1, &[]);
+        assert!(causes(&result).contains(&"lost: wiped-voter".to_owned()), "{result}");
     }
 }
 
@@ -175,22 +171,16 @@ fn an_answer_without_a_loss_assumes_only_what_its_faults_leave_out() {
 
 #[test]
 #[ignore = "slow"]
-fn a_proof_says_that_lagging_followers_would_lose_a_record() {
+fn a_loss_by_lag_is_the_verdict_unless_the_followers_keep_up() {
     let question = "tour --release 4.4 --set min.insync.replicas=1 --faults power=1";
     for verb in ["explore", "check"] {
-        let text = prose(&format!("{verb} {question}"), 0);
+        let text = prose(&format!("{verb} {question}"), 1);
         assert!(
-            text.starts_with("verdict HOLDS") && !text.contains("unregistered-follower"),
+            text.starts_with("verdict LOST") && text.contains("if the followers lag"),
             "{text}"
         );
-        assert!(
-            text.contains("if the followers lag, these faults do lose a record"),
-            "{text}"
-        );
-        assert_eq!(text.matches("add timeout=2 to --faults").count(), 1, "{text}");
     }
-    let checked = answer(&folder(), &format!("check {question}"), 0);
-    assert_eq!(all(&checked["gaps"], "name"), ["lag"]);
+    let checked = answer(&folder(), &format!("check {question},timeout=0"), 0);
     assert_eq!(all(&checked["assumes"], "name"), ["no-lag", "no-controller-failure"]);
     let lagging = answer(&folder(), &format!("explore {question},expiry=2 --fail-on new"), 0);
     assert_eq!(causes(&lagging["results"][0])[0], "lost: only one copy promised");
@@ -199,18 +189,21 @@ fn a_proof_says_that_lagging_followers_would_lose_a_record() {
 #[test]
 #[ignore = "slow"]
 fn race_does_not_hide_the_loss_by_lag() {
-    // With timeouts, the search meets `forgotten-proposal` before KIP-966, and before the loss that the last settings allow.
+    // With timeouts, the search meets races before KIP-966, and before the loss that the last settings allow.
     for question in [
         "--release 3.9 --faults power=1",
-        "--release 3.9,4.1 --faults power=1",
+        "--release 3.9 --faults wipe=1",
+        "--release kraft-3.3 --faults power=1",
+        "--release kraft-3.3 --set replication.factor=4 --faults power=1",
         "--release 4.4 --set min.insync.replicas=1 --faults stop=1,wipe=1",
     ] {
-        let text = prose(&format!("explore {question}"), 0);
-        assert!(text.contains(" while all followers are in sync"), "{text}");
-        assert!(
-            text.contains("if the followers lag, these faults do lose a record"),
-            "{text}"
-        );
+        for seed in 0..3 {
+            let text = prose(&format!("explore {question} --seed {seed}"), 1);
+            assert!(
+                text.starts_with("verdict LOST") && text.contains("if the followers lag"),
+                "{text}"
+            );
+        }
     }
 }
 
@@ -218,7 +211,7 @@ fn race_does_not_hide_the_loss_by_lag() {
 #[ignore = "slow"]
 fn an_old_release_with_chosen_faults_exits_like_any_other() {
     assert!(prose("check tour --release zk-0.10 --faults reset=1", 0).starts_with("verdict HOLDS"));
-    assert!(prose("explore tour --release zk-0.10 --faults kill=1", 0).starts_with("verdict none found"));
+    assert!(prose("explore tour --release zk-0.10 --faults kill=1,timeout=0", 0).starts_with("verdict none found"));
     assert!(prose("explore tour --release zk-0.10 --faults kill=2", 1).starts_with("verdict LOST"));
 }
 

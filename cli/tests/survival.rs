@@ -576,7 +576,12 @@ fn a_search_says_what_its_answer_depends_on() {
         0,
         &["cause Kafka allows this"],
     );
-    says(&folder, "explore two-sites.ron --faults kill=1", 0, &["NO PRODUCER"]);
+    says(
+        &folder,
+        "explore two-sites.ron --faults kill=1",
+        3,
+        &["has no producer"],
+    );
     says(
         &folder,
         "explore two-sites.ron --faults rack-cut=1,rack-power=1 --fail-on new",

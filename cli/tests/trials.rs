@@ -110,7 +110,7 @@ fn a_retry_without_idempotence_is_found_unless_it_is_allowed() {
     assert_eq!(found.code, 1, "{}{}", found.stdout, found.stderr);
     for part in [
         "STORED TWICE 1 record of client `c`",
-        "order-",
+        "(t-0@",
         "enable.idempotence=false",
         "--fault lose-ack -- ",
     ] {
