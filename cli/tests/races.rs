@@ -106,8 +106,9 @@ fn a_stalled_leader_drops_all_its_followers_without_a_delay() {
 #[test]
 #[ignore = "slow"]
 fn a_combined_node_that_loses_its_disk_can_lose_a_record() {
-    for release in ["4.4", "3.9"] {
-        let result = check(&format!("explore combined.ron --release {release}"), 1, &[]);
+    // Without ELR, a second crash beside the wipe is enough for KIP-966, which ends the search.
+    for release in ["4.4", "3.9 --faults kill=1,wipe=1"] {
+        let result = answer(&folder(), &format!("explore combined.ron --release {release}"), 1)["results"][0].take();
         assert!(causes(&result).contains(&"lost: wiped-voter".to_owned()), "{result}");
     }
 }
