@@ -2,6 +2,7 @@
 //!
 //! The properties of clients judge this form. A play derives it from its [`Ledger`], and a search from the slots of one property.
 
+use models::terms::ids::{Offset, RecordId};
 use sim_core::Failure;
 
 pub use crate::properties::client_ledger::{Ledger, Observed, Readable};
@@ -30,6 +31,16 @@ pub struct Group {
     pub offsets: Vec<GroupOffset>,
     /// Partitions with records that no member has read, though the group has committed a later offset, with their number.
     pub skipped: Vec<(String, u64)>,
+    /// The first record of each partition that a member has read, and that the leader no longer has.
+    pub vanished: Vec<VanishedRecord>,
+}
+
+/// A record that a group has read, and that is gone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct VanishedRecord {
+    pub record: RecordId,
+    pub partition: String,
+    pub offset: Offset,
 }
 
 /// The offset of a group in a partition.

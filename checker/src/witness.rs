@@ -53,7 +53,25 @@ impl Reached {
     pub fn note(&mut self, config: &Config, scratch: &Scratch<Kafka>) {
         for (_, op) in &scratch.ops {
             self.0 |= of_op(config, op);
+            // ZooKeeper has no records of changes, so an ISR of full size can also be the first one.
+            if let Op::Record(
+                _,
+                Fact::Decided {
+                    partition, electable, ..
+                },
+            ) = op
+                && config.has_zookeeper()
+            {
+                let is_whole = electable.len() >= config.placed(*partition).assignment.len();
+                self.0 |= bit(4, !is_whole) | bit(5, is_whole && self.0 & bit(4, true) != 0);
+            }
         }
+    }
+
+    /// Adds a witness that no fact of the model shows, such as one of a consumer group in a timed run.
+    pub(crate) fn add(&mut self, name: &str) {
+        let position = ALL.iter().position(|(known, _)| *known == name);
+        self.0 |= position.map_or(0, |position| 1 << position);
     }
 
     /// Whether this witness was reached.

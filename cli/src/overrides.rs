@@ -320,7 +320,8 @@ pub fn fault_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     of_cluster.chain(CONSUMER_FAULTS).chain([RACE, STORM])
 }
 
-fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<(), CallError> {
+/// Sets the number of one kind. `word` is what the user has typed.
+pub fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Result<(), CallError> {
     let names: Vec<&str> = fault_kinds().map(|(name, _)| current_name(name)).collect();
     let kind = kind.replace('_', "-");
     let swapped = Vec::from_iter(kind.rsplit('-')).join("-");

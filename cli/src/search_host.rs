@@ -91,6 +91,13 @@ impl Host for SearchHost<'_> {
                     grouped(events)
                 )
             }),
+            Progress::LongRuns { runs, time } => screen.bar.tick(|seconds| {
+                let (hours, speed) = (time.as_secs_f64() / 3_600.0, grouped(time.as_secs() / seconds));
+                format!(
+                    "{label}: {} done, {hours:.1} hours simulated, {speed} times real time",
+                    counted(runs, "run")
+                )
+            }),
             Progress::SmallWorld(states) => {
                 screen
                     .bar

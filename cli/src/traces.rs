@@ -63,7 +63,14 @@ pub fn read_with(
     input::refuse_script_for_servers(given, &text, Kind::Trace)?;
     // `TraceFile::parse` has its own error for scenarios.
     file_kind::expect(given, &text, &[File::Trace, File::Scenario], Kind::Trace, "a trace")?;
-    TraceFile::parse(given, &text).map_err(CallError::from)
+    let mut trace = TraceFile::parse(given, &text)?;
+    if trace.header.after_steps > 0 {
+        let steps = sim_core::words::counted(trace.header.after_steps, "step");
+        call.out
+            .hint(format_args!("repeating the {steps} of the run before this trace"));
+        sim_cluster::play::resume(&mut trace)?;
+    }
+    Ok(trace)
 }
 
 /// Refuses a word that is no file, and that is or resembles the name of a bug or a finding.

@@ -21,7 +21,7 @@ use crate::consensus::zab;
 use crate::message::Command;
 use crate::rules::{Exercised, Features, Reads, RecoveryStrategy, Rules, Switch};
 use crate::terms::faults::{Fault, Faults};
-use crate::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition, ServerId, TopicIndex};
+use crate::terms::ids::{BrokerId, Brokers, ClientId, Node, Partition, RecordId, ServerId, TopicIndex};
 use crate::terms::tiered::TierSettings;
 use crate::terms::{Acks, Code, Control, End, TopicSettings, UncleanElection};
 use coordination::Coordination;
@@ -465,6 +465,16 @@ pub struct Prelude {
     pub faults: Vec<Fault>,
 }
 
+impl ClientKind {
+    /// The number of records that its workload writes.
+    pub fn records(&self) -> u32 {
+        match self {
+            Self::Producer(producer) => producer.batches * u32::from(producer.batch_records),
+            Self::Consumer(_) => 0,
+        }
+    }
+}
+
 impl Config {
     /// Returns the smallest useful cluster: one partition on brokers 1 to `brokers`, and no clock and no faults.
     /// `min.insync.replicas` is 2, or 1 with a single broker. One producer with `acks=all` sends `records` records one
@@ -637,13 +647,20 @@ impl Config {
 
     /// Returns the ids of the records in the workload of a client. Ids are unique across clients.
     pub fn records_of(&self, client: ClientId) -> Range<u32> {
-        let count = |client: &ClientConfig| match &client.kind {
-            ClientKind::Producer(producer) => producer.batches * u32::from(producer.batch_records),
-            ClientKind::Consumer(_) => 0,
-        };
+        let count = |client: &ClientConfig| client.kind.records();
         let own = usize::from(client.0);
         let first = 1 + self.clients[..own].iter().map(count).sum::<u32>();
         first..first + count(&self.clients[own])
+    }
+
+    /// The producer whose workload has this record, with all records of that workload.
+    pub fn workload_with(&self, record: RecordId) -> Option<(ClientId, Range<u32>)> {
+        let mut end = 1;
+        self.client_ids().zip(&self.clients).find_map(|(id, client)| {
+            let first = end;
+            end += client.kind.records();
+            (first..end).contains(&record.0).then_some((id, first..end))
+        })
     }
 
     /// All clients, in order.

@@ -11,7 +11,8 @@ use models::terms::Batch;
 use models::terms::ids::{Offset, RecordId};
 
 use super::{exactly_once, group_owns_once, rebalance_ends, transaction_ends};
-use crate::clients::{Clients, Group, GroupOffset, TransactionResult, TransactionalRecord};
+use crate::clients::{Clients, Group, GroupOffset, TransactionResult, TransactionalRecord, VanishedRecord};
+use crate::witness::Reached;
 
 /// The coordinators and the leaders of a quiescent cluster.
 pub trait Observed {
@@ -63,8 +64,10 @@ struct History {
 struct Reading {
     /// The offset at which the group has begun.
     first: Option<Offset>,
-    /// Includes the records of aborted transactions.
-    records: BTreeSet<RecordId>,
+    /// With their offsets. Includes the records of aborted transactions.
+    records: BTreeMap<RecordId, Offset>,
+    /// How many records its members have received.
+    received: u64,
     /// How many times a member has read a record again.
     repeated: u64,
 }
@@ -97,7 +100,9 @@ impl Ledger {
         } else if let Notice::Read(partition, records) = notice {
             let reading = readings.entry(partition.clone()).or_default();
             for record in records {
-                reading.repeated += u64::from(!reading.records.insert(record.id) && !record.is_hidden);
+                let is_repeated = reading.records.insert(record.id, record.offset).is_some();
+                reading.repeated += u64::from(is_repeated && !record.is_hidden);
+                reading.received += u64::from(!record.is_hidden);
             }
         }
     }
@@ -164,6 +169,48 @@ impl Ledger {
         }
     }
 
+    /// Drops the facts about the deleted records of a partition, so that a long run has bounded memory.
+    pub fn forget_below(&mut self, partition: &TopicPartition, start: Offset) {
+        for history in self.groups.values_mut() {
+            if let Some(reading) = history.readings.get_mut(partition) {
+                reading.records.retain(|_, offset| *offset >= start);
+                reading.first = reading.first.max(Some(start));
+            }
+        }
+
+        let is_deleted =
+            |written: &Written| written.partition == *partition && written.offset.is_some_and(|offset| offset < start);
+        self.written.retain(|_, written| !is_deleted(written));
+        let remaining: BTreeSet<u32> = self.written.values().map(|written| written.transaction).collect();
+        self.results.retain(|transaction, _| remaining.contains(transaction));
+    }
+
+    /// Returns the number of records that the members of all groups have received.
+    pub fn received(&self) -> u64 {
+        let readings = self.groups.values().flat_map(|history| history.readings.values());
+        readings.map(|reading| reading.received).sum()
+    }
+
+    /// Returns the coverage goals that groups and transactions have reached.
+    pub fn reached(&self) -> Reached {
+        let has_offset = self.groups.values().any(|history| !history.acked.committed.is_empty());
+        let has_commit = self
+            .results
+            .values()
+            .any(|result| *result == TransactionResult::Committed);
+        let goals = [
+            ("record-read", self.received() > 0),
+            ("offset-committed", has_offset),
+            ("transaction-committed", has_commit),
+        ];
+        let mut reached = Reached::default();
+        goals
+            .iter()
+            .filter(|(_, is_reached)| *is_reached)
+            .for_each(|(name, _)| reached.add(name));
+        reached
+    }
+
     /// Returns the groups that have read records again, with the number of these reads.
     pub fn repeated_reads(&self) -> Vec<(String, u64)> {
         let count = |own: &History| own.readings.values().map(|reading| reading.repeated).sum();
@@ -225,6 +272,23 @@ impl Ledger {
 }
 
 impl History {
+    /// Returns the first record of each partition that the group has read, and that the leader no longer has.
+    fn vanished(&self, cluster: &impl Observed) -> impl Iterator<Item = VanishedRecord> {
+        self.readings.iter().filter_map(|(partition, reading)| {
+            let log = cluster.readable(partition)?.log;
+            let is_gone = |(record, offset): &(&RecordId, &Offset)| {
+                **offset >= log.start().max(log.local_base())
+                    && log.at(**offset).is_none_or(|(found, _)| found != **record)
+            };
+            let (record, offset) = reading.records.iter().find(is_gone)?;
+            Some(VanishedRecord {
+                record: *record,
+                partition: partition.to_string(),
+                offset: *offset,
+            })
+        })
+    }
+
     fn group(&self, name: &str, state: Option<&group::Group>, cluster: &impl Observed) -> Group {
         let mut group = Group {
             name: name.to_owned(),
@@ -235,6 +299,7 @@ impl History {
             shared: self.shared.clone(),
             offsets: self.misplaced.values().cloned().collect(),
             skipped: Vec::new(),
+            vanished: self.vanished(cluster).collect(),
         };
         let stored = state.into_iter().flat_map(|own| own.offsets.committed.keys());
         for partition in stored.chain(self.acked.committed.keys()).collect::<BTreeSet<_>>() {
@@ -250,7 +315,7 @@ impl History {
             });
             let is_skipped = |(at, record): &&(Offset, RecordId)| {
                 let reading = self.readings.get(partition).filter(|_| Some(at.0.into()) < committed);
-                reading.is_some_and(|own| own.first <= Some(*at) && !own.records.contains(record))
+                reading.is_some_and(|own| own.first <= Some(*at) && !own.records.contains_key(record))
             };
             let count = records.iter().filter(is_skipped).count() as u64;
             group

@@ -11,6 +11,7 @@ use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Keyed, Offsets};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -45,6 +46,14 @@ impl Property<Kafka> for ControllerAgreement {
     }
 
     fn check(config: &Config, at: Standby<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for ControllerAgreement {
+    type Memory = Replayed;
+
+    fn check_changes(config: &Config, at: Standby<'_>, _: Offsets, replayed: &mut Self::Memory) -> Result<(), Failure> {
         if at.controller.active.is_some() {
             return Ok(());
         }
@@ -53,7 +62,7 @@ impl Property<Kafka> for ControllerAgreement {
         let agrees = if told == all.len() {
             *known == at.committed.cluster
         } else {
-            *known == after(config, at.committed, told)
+            known == replayed.up_to(config, at.committed, told)
         };
         if agrees {
             return Ok(());
@@ -66,13 +75,42 @@ impl Property<Kafka> for ControllerAgreement {
     }
 }
 
-/// Returns the metadata after the first `told` entries of the log.
-fn after(config: &Config, committed: &Committed, told: usize) -> Cluster {
-    let mut cluster = Cluster::empty(config);
-    for known in committed.ledger.committed.iter().take(told) {
-        if let Content::Decision(decision) = &known.entry.content {
-            decision.records.iter().for_each(|record| cluster.apply(record));
-        }
+impl Keyed for Standby<'static> {
+    fn key(slots: &[Slot]) -> Option<(NodeId,)> {
+        let [Slot::QuorumController(id), _] = *slots else {
+            return None;
+        };
+        Some((id,))
     }
-    cluster
+}
+
+/// The metadata after some entries of the committed log.
+#[derive(Clone, Default)]
+pub(crate) struct Replayed {
+    entries: usize,
+    /// The numbers of topics and of partitions for which the metadata has room. A cluster can grow during its run.
+    room: (usize, usize),
+    cluster: Option<Cluster>,
+}
+
+impl Replayed {
+    /// Returns the metadata after the first `told` entries.
+    fn up_to(&mut self, config: &Config, committed: &Committed, told: usize) -> &Cluster {
+        let room = (config.topics.len(), config.partitions.len());
+        if told < self.entries || room != self.room {
+            *self = Self {
+                room,
+                ..Self::default()
+            };
+        }
+
+        let cluster = self.cluster.get_or_insert_with(|| Cluster::empty(config));
+        for known in committed.ledger.committed.iter().take(told).skip(self.entries) {
+            if let Content::Decision(decision) = &known.entry.content {
+                decision.records.iter().for_each(|record| cluster.apply(record));
+            }
+            self.entries += 1;
+        }
+        cluster
+    }
 }

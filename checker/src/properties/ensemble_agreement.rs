@@ -10,6 +10,7 @@ use models::terms::ids::ServerId;
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Keyed, Offsets};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -32,6 +33,15 @@ sim_core::view! { Kafka, Slot, Value;
     }
 }
 
+impl Keyed for Server<'static> {
+    fn key(slots: &[Slot]) -> Option<(ServerId,)> {
+        let [Slot::ZkServer(id), _, _] = *slots else {
+            return None;
+        };
+        Some((id,))
+    }
+}
+
 /// See [`ABOUT`].
 pub struct EnsembleAgreement;
 
@@ -44,10 +54,22 @@ impl Property<Kafka> for EnsembleAgreement {
         config.servers().map(|id| (id,)).collect()
     }
 
-    fn check(_config: &Config, at: Server<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: Server<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for EnsembleAgreement {
+    /// The number of applied transactions at the last check.
+    type Memory = usize;
+
+    fn check_changes(_: &Config, at: Server<'_>, _: Offsets, agreed: &mut Self::Memory) -> Result<(), Failure> {
         let (done, committed) = (at.server.log.tree(), &at.agreed.0.committed);
         let fails = |reason: String| Err(Failure::new(format!("server {}", at.id), reason));
-        for (place, txn) in done.iter().enumerate() {
+        // A restart or a snapshot can replace what the server has applied.
+        let last = std::mem::replace(agreed, done.len()).checked_sub(1);
+        let last = last.filter(|last| done.get(*last).is_some_and(|txn| *txn == committed[*last].txn));
+        for (place, txn) in done.iter().enumerate().skip(last.unwrap_or(0)) {
             let found = match committed.get(place) {
                 Some(known) if known.txn == *txn => continue,
                 Some(known) => format!("{} is committed there", known.txn),

@@ -7,6 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -33,11 +34,19 @@ impl Property<Kafka> for IsrComplete {
         replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for IsrComplete {
+    type Memory = ();
+
+    fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let promises = at.promises();
         let electable = promises.electable.contains(&at.broker) && !at.ledger.is_lossy(at.broker);
         if electable {
-            at.must_hold_committed("electable broker")
+            at.must_hold_committed("electable broker", offsets)
         } else {
             Ok(())
         }

@@ -7,6 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -32,9 +33,17 @@ impl Property<Kafka> for LeaderComplete {
         replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for LeaderComplete {
+    type Memory = ();
+
+    fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         if at.leads() {
-            at.must_hold_committed("leader")
+            at.must_hold_committed("leader", offsets)
         } else {
             Ok(())
         }

@@ -8,6 +8,7 @@ use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{TwoReplicas, found, pairs};
 
 /// Claim, formula, assumptions and source.
@@ -33,15 +34,30 @@ impl Property<Kafka> for LogAgreement {
         pairs(config)
     }
 
-    fn check(_config: &Config, at: TwoReplicas<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: TwoReplicas<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for LogAgreement {
+    type Memory = ();
+
+    fn check_changes(_: &Config, at: TwoReplicas<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let lossy = at.ledger.is_lossy(at.one) || at.ledger.is_lossy(at.other);
         // One of the brokers may not have applied the deletion and re-creation of the topic yet.
         let other_topic = at.log.topic() != at.other_log.topic();
         if lossy || other_topic {
             return Ok(());
         }
-        let below = at.log.high_watermark().min(at.other_log.high_watermark());
-        let above = first_local(at.log).max(first_local(at.other_log));
+        let below = at
+            .log
+            .high_watermark()
+            .min(at.other_log.high_watermark())
+            .min(offsets.end);
+        let above = first_local(at.log).max(first_local(at.other_log)).max(offsets.start);
+        if above >= below {
+            return Ok(());
+        }
         if let (Some(one), Some(other)) = (at.log.sum(above, below), at.other_log.sum(above, below))
             && one == other
         {

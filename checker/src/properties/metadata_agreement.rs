@@ -9,6 +9,7 @@ use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Keyed, Offsets};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -26,6 +27,37 @@ sim_core::view! { Kafka, Slot, Value;
     pub struct Copy(id: NodeId) {
         manager: RaftManager(id),
         committed: Committed(),
+    }
+}
+
+impl Keyed for Copy<'static> {
+    fn key(slots: &[Slot]) -> Option<(NodeId,)> {
+        let [Slot::RaftManager(id), _] = *slots else {
+            return None;
+        };
+        Some((id,))
+    }
+}
+
+/// The entries at the start of a metadata log that are known to be the committed ones.
+#[derive(Clone, Default)]
+pub(crate) struct CommonPrefix {
+    rewrites: u32,
+    entries: usize,
+}
+
+impl CommonPrefix {
+    /// Compares the entries behind it, and returns its new length.
+    pub(super) fn extend(&mut self, at: &Copy<'_>) -> usize {
+        let log = &at.manager.log;
+        if self.rewrites != log.rewrites() || self.entries > log.entries().len() {
+            (self.rewrites, self.entries) = (log.rewrites(), 0);
+        }
+
+        let committed = at.committed.ledger.committed.iter().skip(self.entries);
+        let pairs = log.entries()[self.entries..].iter().zip(committed);
+        self.entries += pairs.take_while(|(entry, known)| **entry == known.entry).count();
+        self.entries
     }
 }
 
@@ -48,18 +80,26 @@ impl Property<Kafka> for MetadataAgreement {
     }
 
     fn check(config: &Config, at: Copy<'_>) -> Result<(), Failure> {
-        let (log, committed) = (&at.manager.log, &at.committed.ledger.committed);
-        let taken = &log.entries()[..log.high_watermark().0 as usize];
-        let node = config.roster().node(at.id);
-        for (offset, entry) in taken.iter().enumerate() {
-            let found = match committed.get(offset) {
-                Some(known) if known.entry == *entry => continue,
-                Some(known) => format!("{} is committed there", known.entry),
-                None => "nothing is committed there".to_owned(),
-            };
-            let reason = format!("{node} has {entry} as committed at offset {offset} of the metadata log, but {found}");
-            return Err(Failure::new(node.to_string(), reason));
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for MetadataAgreement {
+    type Memory = CommonPrefix;
+
+    fn check_changes(config: &Config, at: Copy<'_>, _: Offsets, prefix: &mut Self::Memory) -> Result<(), Failure> {
+        let offset = prefix.extend(&at);
+        let log = &at.manager.log;
+        if offset >= log.high_watermark().0 as usize {
+            return Ok(());
         }
-        Ok(())
+
+        let (node, entry) = (config.roster().node(at.id), &log.entries()[offset]);
+        let found = match at.committed.ledger.committed.get(offset) {
+            Some(known) => format!("{} is committed there", known.entry),
+            None => "nothing is committed there".to_owned(),
+        };
+        let reason = format!("{node} has {entry} as committed at offset {offset} of the metadata log, but {found}");
+        Err(Failure::new(node.to_string(), reason))
     }
 }

@@ -7,7 +7,8 @@ use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::metadata_agreement::{Copy, members};
+use super::changes::{Incremental, Offsets};
+use super::metadata_agreement::{CommonPrefix, Copy, members};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -32,12 +33,26 @@ impl Property<Kafka> for MetadataComplete {
     }
 
     fn check(config: &Config, at: Copy<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for MetadataComplete {
+    type Memory = CommonPrefix;
+
+    fn check_changes(config: &Config, at: Copy<'_>, _: Offsets, prefix: &mut Self::Memory) -> Result<(), Failure> {
         let member = &at.manager.member;
         if !member.leads() {
             return Ok(());
         }
         let node = config.roster().node(at.id);
-        let earlier = at.committed.ledger.committed.iter().enumerate();
+        let earlier = at
+            .committed
+            .ledger
+            .committed
+            .iter()
+            .enumerate()
+            .skip(prefix.extend(&at));
         for (offset, known) in earlier.filter(|(_, known)| known.epoch < member.epoch()) {
             let found = match at.manager.log.entries().get(offset) {
                 Some(entry) if *entry == known.entry => continue,

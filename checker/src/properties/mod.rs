@@ -3,6 +3,7 @@
 //! State properties are checked when one of their slots changes. Step properties are checked on each fact, before the
 //! ledger records it. Liveness properties are checked once, on the quiescent world at the end of a run. Properties of clients
 //! concern consumer groups and transactions. They have a check for plays, and most have one for worlds with coordinators in their slots.
+//! A state property about whole logs reads only what a step has changed (`changes.rs`).
 //! To add a property, write its file, its row in [`PROPERTIES`], and a test in which it fails.
 //!
 //! # Formulas
@@ -27,6 +28,7 @@
 mod acks_respect_min_isr;
 pub mod applies;
 mod certain_timeouts;
+pub(crate) mod changes;
 pub(crate) mod client_ledger;
 mod complete_replica_leads;
 mod controller_agreement;
@@ -81,6 +83,7 @@ mod table;
 pub mod tiered;
 pub mod transaction_ends;
 mod upgrade;
+mod workloads;
 mod write_answered;
 mod writes_end_with_leadership;
 
@@ -92,7 +95,7 @@ use disks::{offsets_rise, start_keeps_batches, writes_resume};
 use harm::Harm::*;
 use migration::{epoch_once, migration_ends, one_ruler, rollback_safe, topics_kept, tree_follows};
 use need::Need::*;
-use table::{checks, clients, ends, states, steps};
+use table::{checks, clients, ends, incremental, states, steps};
 use tiered::{epochs_complete, remote_cleaned, replica_rebuilds, retention_kept, tiered_readable, unclean_bounded};
 use upgrade::{level_is_quiet, levels_supported, minimum_kept, upgrade_ends, voter_stays_removed};
 
@@ -105,20 +108,20 @@ const UNREADABLE: &str = "keep a consumer from reading a record";
 
 /// All properties, in the order in which they are listed and checked.
 ///
-/// A row has the kind of the property (`states`, `steps`, `ends` for liveness, or `clients`), its description and check, the
+/// A row has the kind of the property (`states` or `incremental`, `steps`, `ends` for liveness, or `clients`), its description and check, the
 /// requirements of [`applies`], and the harm of a violation. `only_if_named` marks a property that Kafka does not guarantee to all
 /// clients. A scenario checks those of idempotence by default if its producers have the guarantee.
 #[rustfmt::skip]
 pub const PROPERTIES: &[Entry] = &[
-    states::<no_committed_loss::NoCommittedLoss>(no_committed_loss::ABOUT, &[AcksAll], Lost).losses(Losses::OfLeader)
+    incremental::<no_committed_loss::NoCommittedLoss>(no_committed_loss::ABOUT, &[AcksAll], Lost).losses(Losses::OfLeader)
         .keeps(Kept::Acknowledged),
-    states::<leader_complete::LeaderComplete>(leader_complete::ABOUT, &[Writes], BrokenInvariant)
+    incremental::<leader_complete::LeaderComplete>(leader_complete::ABOUT, &[Writes], BrokenInvariant)
         .losses(Losses::OfLeader).keeps(Kept::Committed).promise("no committed record is lost"),
-    states::<isr_complete::IsrComplete>(isr_complete::ABOUT, &[Writes], BrokenInvariant).losses(Losses::OfElectable),
-    states::<log_agreement::LogAgreement>(log_agreement::ABOUT, &[Writes, Followers], BrokenInvariant),
+    incremental::<isr_complete::IsrComplete>(isr_complete::ABOUT, &[Writes], BrokenInvariant).losses(Losses::OfElectable),
+    incremental::<log_agreement::LogAgreement>(log_agreement::ABOUT, &[Writes, Followers], BrokenInvariant),
     steps(quorum_superset::ABOUT, quorum_superset::check, &[Writes], BrokenInvariant),
     steps(no_cut_below_hw::ABOUT, no_cut_below_hw::check, &[Writes, Followers], BrokenInvariant),
-    states::<reads_stable::ReadsStable>(reads_stable::ABOUT, &[Writes, Consumer], ReadThenGone).keeps(Kept::Read),
+    incremental::<reads_stable::ReadsStable>(reads_stable::ABOUT, &[Writes, Consumer], ReadThenGone).keeps(Kept::Read),
     steps(reads_below_hw::ABOUT, reads_below_hw::check, &[Reads], BrokenInvariant),
     states::<end_offset_monotone::EndOffsetMonotone>(end_offset_monotone::ABOUT, &[Writes], BrokenInvariant)
         .and_steps(end_offset_monotone::check),
@@ -129,12 +132,12 @@ pub const PROPERTIES: &[Entry] = &[
     steps(one_leader_per_epoch::ABOUT, one_leader_per_epoch::check, &[], BrokenInvariant),
     steps(writes_end_with_leadership::ABOUT, writes_end_with_leadership::check, &[Kraft, Writes], BrokenInvariant),
     steps(controller_fenced::ABOUT, controller_fenced::check, &[ZooKeeper], BrokenInvariant),
-    states::<one_controller_per_epoch::OneControllerPerEpoch>(
+    incremental::<one_controller_per_epoch::OneControllerPerEpoch>(
         one_controller_per_epoch::ABOUT, &[Quorum], BrokenInvariant),
-    states::<metadata_agreement::MetadataAgreement>(metadata_agreement::ABOUT, &[Quorum], BrokenInvariant),
-    states::<metadata_complete::MetadataComplete>(metadata_complete::ABOUT, &[Quorum], BrokenInvariant),
-    states::<controller_agreement::ControllerAgreement>(controller_agreement::ABOUT, &[Quorum], BrokenInvariant),
-    states::<ensemble_agreement::EnsembleAgreement>(ensemble_agreement::ABOUT, &[Servers], BrokenInvariant),
+    incremental::<metadata_agreement::MetadataAgreement>(metadata_agreement::ABOUT, &[Quorum], BrokenInvariant),
+    incremental::<metadata_complete::MetadataComplete>(metadata_complete::ABOUT, &[Quorum], BrokenInvariant),
+    incremental::<controller_agreement::ControllerAgreement>(controller_agreement::ABOUT, &[Quorum], BrokenInvariant),
+    incremental::<ensemble_agreement::EnsembleAgreement>(ensemble_agreement::ABOUT, &[Servers], BrokenInvariant),
     steps(acks_respect_min_isr::ABOUT, acks_respect_min_isr::check, &[AcksAll], BrokenInvariant),
     steps(reassignment_keeps_copies::ABOUT, reassignment_keeps_copies::check, &[Kraft, Reassignment], BrokenInvariant),
     ends(leader_returns::ABOUT, leader_returns::check, &[], Stuck).outage(NO_LEADER),
@@ -145,11 +148,11 @@ pub const PROPERTIES: &[Entry] = &[
         .outage("keep a reassignment from completing"),
     ends(shutdown_ends::ABOUT, shutdown_ends::check, &[Shutdown], Stuck).outage("keep a broker from shutting down"),
     ends(partition_recovers::ABOUT, partition_recovers::check, &[], Stuck).outage(NO_LEADER),
-    states::<no_duplicate_idempotent::NoDuplicateIdempotent>(no_duplicate_idempotent::ABOUT, &[Idempotent], Duplicated)
+    incremental::<no_duplicate_idempotent::NoDuplicateIdempotent>(no_duplicate_idempotent::ABOUT, &[Idempotent], Duplicated)
         .only_if_named().promise("no record is stored twice"),
-    states::<order_per_key::OrderPerKey>(order_per_key::ABOUT, &[Order], Reordered).only_if_named()
+    incremental::<order_per_key::OrderPerKey>(order_per_key::ABOUT, &[Order], Reordered).only_if_named()
         .promise("a producer's records keep their order"),
-    states::<no_acked_loss::NoAckedLoss>(no_acked_loss::ABOUT, &[Answers], Lost).only_if_named()
+    incremental::<no_acked_loss::NoAckedLoss>(no_acked_loss::ABOUT, &[Answers], Lost).only_if_named()
         .keeps(Kept::Acknowledged),
     ends(complete_replica_leads::ABOUT, complete_replica_leads::check, &[], Stuck).only_if_named().outage(NO_LEADER),
     steps(one_view::ABOUT, one_view::check, &[Reads], BrokenInvariant).only_if_named(),
@@ -199,11 +202,11 @@ pub const PROPERTIES: &[Entry] = &[
     ends(writes_resume::ABOUT, writes_resume::check, &[SilentDamage, Writes, Followers], Stuck),
     steps(start_keeps_batches::ABOUT, start_keeps_batches::check, &[FullDisk, Writes], BrokenInvariant),
     steps(offsets_rise::ABOUT, offsets_rise::check, &[Writes, Followers], BrokenInvariant).only_if_named(),
-    states::<no_promised_loss::NoPromisedLoss>(no_promised_loss::ABOUT, &[Answers], Lost).losses(Losses::OfLeader)
+    incremental::<no_promised_loss::NoPromisedLoss>(no_promised_loss::ABOUT, &[Answers], Lost).losses(Losses::OfLeader)
         .only_if_named().keeps(Kept::Acknowledged),
-    states::<no_read_loss::NoReadLoss>(no_read_loss::ABOUT, &[Writes, Consumer], ReadThenGone).only_if_named()
-        .keeps(Kept::Read).promise("no record vanishes after it was read"),
-    states::<no_duplicate::NoDuplicate>(no_duplicate::ABOUT, &[NotIdempotent], Duplicated).only_if_named()
+    incremental::<no_read_loss::NoReadLoss>(no_read_loss::ABOUT, &[Writes, Reader], ReadThenGone).only_if_named()
+        .and_clients(no_read_loss::check_groups).keeps(Kept::Read).promise("no record vanishes after it was read"),
+    incremental::<no_duplicate::NoDuplicate>(no_duplicate::ABOUT, &[NotIdempotent], Duplicated).only_if_named()
         .promise("no record is stored twice"),
     ends(no_sent_loss::ABOUT, no_sent_loss::check, &[AcksNone, NoClock], Lost).only_if_named().keeps(Kept::Sent),
 ];

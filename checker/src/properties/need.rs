@@ -23,6 +23,8 @@ pub enum Need {
     Reads,
     /// A consumer of records.
     Consumer,
+    /// Such a consumer, or a group in a timed run.
+    Reader,
     /// A partition with more than one replica.
     Followers,
     Reassignment,
@@ -84,7 +86,7 @@ impl Need {
             Self::Idempotent => "no idempotent producer",
             Self::Order => "no idempotent producer and no `KafkaProducer`",
             Self::Reads => "no client that reads",
-            Self::Consumer => "no consumer",
+            Self::Consumer | Self::Reader => "no consumer",
             Self::Followers => "no partition with two replicas",
             Self::Reassignment => "no reassignment",
             Self::Shutdown => "no clean shutdown",

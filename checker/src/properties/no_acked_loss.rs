@@ -8,6 +8,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -33,13 +34,27 @@ impl Property<Kafka> for NoAckedLoss {
         replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
-        if !at.leads() {
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for NoAckedLoss {
+    type Memory = ();
+
+    fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
+        let promises = at.promises();
+        if !at.leads() || promises.acked_alone.is_empty() && promises.are_all_in(at.log) {
             return Ok(());
         }
-        let promises = at.promises();
-        let by_all = promises.acked.iter().map(|(offset, promise)| (*offset, promise.record));
-        let by_one = promises.acked_alone.iter().map(|(offset, record)| (*offset, *record));
+        let by_all = promises
+            .acked
+            .range(offsets.clone())
+            .map(|(offset, promise)| (*offset, promise.record));
+        let by_one = promises
+            .acked_alone
+            .range(offsets)
+            .map(|(offset, record)| (*offset, *record));
         by_all
             .chain(by_one)
             .try_for_each(|(offset, record)| at.must_hold(offset, record, "acknowledged", "leader"))

@@ -8,6 +8,7 @@ use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -35,11 +36,19 @@ impl Property<Kafka> for NoCommittedLoss {
         replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for NoCommittedLoss {
+    type Memory = ();
+
+    fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         if !at.leads() || at.promises().are_all_in(at.log) {
             return Ok(());
         }
-        let acked = at.promises().acked.iter();
+        let acked = at.promises().acked.range(offsets);
         let is_promised = |(offset, promise): &(&Offset, &Promise)| {
             let excuse = at.ledger.excuse(at.partition, **offset, promise.record);
             excuse.is_none_or(|excuse| excuse == Excuse::UncleanElection)

@@ -1,15 +1,15 @@
 //! The log of the elected leader has each record of a producer without idempotence at most once.
 //! Formula, assumptions and source: [`ABOUT`].
 
-use std::collections::BTreeSet;
-
 use models::Kafka;
 use models::config::Config;
-use models::terms::ids::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
+use super::workloads::{Workloads, insert_sorted};
 
 pub(super) const ABOUT: About = About {
     name: "no-duplicate",
@@ -32,15 +32,39 @@ impl Property<Kafka> for NoDuplicate {
     }
 
     fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
-        for client in config.client_ids().filter(|id| !config.idempotent.contains(id)) {
-            let mut seen = BTreeSet::new();
-            let mut records = at.records_in(config.records_of(client));
-            if let Some((offset, record)) = records.find(|(_, record)| !seen.insert(*record)) {
-                let leader = at.broker;
-                let why = format!("{record} is in the log of leader {leader} again, at offset {offset}");
-                return Err(Failure::new(record.to_string(), why));
-            }
-        }
-        Ok(())
+        Self::check_all(config, at)
     }
+}
+
+impl Incremental for NoDuplicate {
+    type Memory = Workloads<Vec<RecordId>>;
+
+    fn check_changes(
+        config: &Config,
+        at: OneReplica<'_>,
+        _: Offsets,
+        stored: &mut Self::Memory,
+    ) -> Result<(), Failure> {
+        let first_notes = |client| (!config.idempotent.contains(&client)).then(Vec::new);
+        stored.read(config, &at, first_notes, |seen, offset, record| {
+            must_be_new(&at, seen, offset, record)
+        })
+    }
+}
+
+/// Adds a record of the leader to the sorted ones before it, and fails if it is among them.
+pub(super) fn must_be_new(
+    at: &OneReplica<'_>,
+    seen: &mut Vec<RecordId>,
+    offset: Offset,
+    record: RecordId,
+) -> Result<(), Failure> {
+    if insert_sorted(seen, record) {
+        return Ok(());
+    }
+    let why = format!(
+        "{record} is in the log of leader {} again, at offset {offset}",
+        at.broker
+    );
+    Err(Failure::new(record.to_string(), why))
 }

@@ -1,15 +1,16 @@
 //! The log of the elected leader has each record of an idempotent producer at most once.
 //! Formula, assumptions and source: [`ABOUT`].
 
-use std::collections::BTreeSet;
-
 use models::Kafka;
 use models::config::Config;
-use models::terms::ids::{BrokerId, Partition};
+use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
+use super::no_duplicate::must_be_new;
 use super::shared::{OneReplica, of_idempotent};
+use super::workloads::Workloads;
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -34,19 +35,32 @@ impl Property<Kafka> for NoDuplicateIdempotent {
     }
 
     fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
-        for client in &config.idempotent {
-            let deleted = at.promises().committed.range(..at.log.start());
-            let mut seen: BTreeSet<_> = deleted.map(|(_, known)| known.stored.record).collect();
-            for (offset, record) in at.records_in(config.records_of(*client)) {
-                if !seen.insert(record) {
-                    let why = format!(
-                        "{record} is in the log of leader {} again, at offset {offset}",
-                        at.broker
-                    );
-                    return Err(Failure::new(record.to_string(), why));
-                }
-            }
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for NoDuplicateIdempotent {
+    type Memory = Workloads<Vec<RecordId>>;
+
+    fn check_changes(
+        config: &Config,
+        at: OneReplica<'_>,
+        offsets: Offsets,
+        stored: &mut Self::Memory,
+    ) -> Result<(), Failure> {
+        // A deposed leader can commit a record that this one has deleted.
+        if offsets.start < offsets.end.min(at.log.start()) {
+            *stored = Workloads::default();
         }
-        Ok(())
+        let deleted = || {
+            let committed = at.promises().committed.range(..at.log.start());
+            let mut records: Vec<RecordId> = committed.map(|(_, known)| known.stored.record).collect();
+            records.sort_unstable();
+            records
+        };
+        let first_notes = |client| config.idempotent.contains(&client).then(deleted);
+        stored.read(config, &at, first_notes, |seen, offset, record| {
+            must_be_new(&at, seen, offset, record)
+        })
     }
 }

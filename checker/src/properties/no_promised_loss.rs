@@ -7,6 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 pub(super) const ABOUT: About = About {
@@ -30,16 +31,27 @@ impl Property<Kafka> for NoPromisedLoss {
         replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for NoPromisedLoss {
+    type Memory = ();
+
+    fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let promises = at.promises();
         if !at.leads() || promises.are_all_in(at.log) {
             return Ok(());
         }
-        let by_all = promises.acked.iter().map(|(offset, promise)| (*offset, promise.record));
+        let by_all = promises
+            .acked
+            .range(offsets.clone())
+            .map(|(offset, promise)| (*offset, promise.record));
         // With `acks=1`, a record is safe from its commit on, although its producer does not learn of that.
         let committed = promises
             .committed
-            .iter()
+            .range(offsets)
             .map(|(offset, known)| (*offset, known.stored.record));
         let by_one = committed.filter(|(offset, record)| promises.acked_alone.get(offset) == Some(record));
         by_all

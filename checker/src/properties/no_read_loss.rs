@@ -7,7 +7,9 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
+use crate::clients::{Clients, VanishedRecord};
 
 pub(super) const ABOUT: About = About {
     name: "no-read-loss",
@@ -30,7 +32,15 @@ impl Property<Kafka> for NoReadLoss {
         replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for NoReadLoss {
+    type Memory = ();
+
+    fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         if !at.leads() {
             return Ok(());
         }
@@ -40,7 +50,26 @@ impl Property<Kafka> for NoReadLoss {
             .map(|stored| (&stored.offset, &stored.record));
         let mut read = after_deletion
             .filter(|(offset, record)| promises.read.get(offset) == Some(record))
-            .chain(promises.read.range(promises.purged..));
+            .chain(promises.read.range(at.undeleted(offsets)));
         read.try_for_each(|(offset, record)| at.must_hold(*offset, *record, "read by a consumer", "leader"))
     }
+}
+
+/// Checks the records that the members of groups have read in a timed run. The ledger of the model has only those of other consumers.
+pub(super) fn check_groups(clients: &Clients) -> Result<(), Failure> {
+    for group in &clients.groups {
+        if let Some(VanishedRecord {
+            record,
+            partition,
+            offset,
+        }) = group.vanished.first()
+        {
+            let reason = format!(
+                "group {} has read {record} at offset {offset} of {partition}, but the leader no longer has it",
+                group.name
+            );
+            return Err(Failure::new(record.to_string(), reason));
+        }
+    }
+    Ok(())
 }

@@ -8,6 +8,7 @@ use models::state::slots::{Slot, Value};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Keyed, Offsets};
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -27,6 +28,12 @@ sim_core::view! { Kafka, Slot, Value;
     }
 }
 
+impl Keyed for Quorum<'static> {
+    fn key(slots: &[Slot]) -> Option<()> {
+        (slots == [Slot::Committed]).then_some(())
+    }
+}
+
 /// See [`ABOUT`].
 pub struct OneControllerPerEpoch;
 
@@ -39,7 +46,20 @@ impl Property<Kafka> for OneControllerPerEpoch {
         config.quorum.iter().map(|_| ()).collect()
     }
 
-    fn check(_config: &Config, at: Quorum<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: Quorum<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for OneControllerPerEpoch {
+    /// The number of elections at the last check.
+    type Memory = Option<u32>;
+
+    fn check_changes(_: &Config, at: Quorum<'_>, _: Offsets, checked: &mut Self::Memory) -> Result<(), Failure> {
+        let elections = at.committed.ledger.elections();
+        if checked.replace(elections) == Some(elections) {
+            return Ok(());
+        }
         let elected = &at.committed.ledger.elected;
         match elected.iter().find(|(_, leaders)| leaders.len() > 1) {
             None => Ok(()),

@@ -7,7 +7,9 @@ use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, of_idempotent, replicas};
+use super::workloads::Workloads;
 
 /// Claim, formula, assumptions and source.
 pub const ABOUT: About = About {
@@ -36,19 +38,33 @@ impl Property<Kafka> for OrderPerKey {
     }
 
     fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
-        for client in config.idempotent.iter().chain(config.senders.keys()) {
-            let mut seen: Vec<RecordId> = Vec::new();
-            for (offset, record) in at.records_in(config.records_of(*client)) {
-                let Err(place) = seen.binary_search(&record) else {
-                    continue;
-                };
-                if let Some(later) = seen.get(place) {
-                    let why = format!("{record} is at offset {offset} of leader {}, after {later}", at.broker);
-                    return Err(Failure::new(record.to_string(), why));
-                }
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for OrderPerKey {
+    type Memory = Workloads<Vec<RecordId>>;
+
+    fn check_changes(
+        config: &Config,
+        at: OneReplica<'_>,
+        _: Offsets,
+        stored: &mut Self::Memory,
+    ) -> Result<(), Failure> {
+        let keeps_order = |client| config.idempotent.contains(&client) || config.senders.contains_key(&client);
+        let first_notes = |client| keeps_order(client).then(Vec::new);
+        stored.read(config, &at, first_notes, |seen, offset, record| {
+            if seen.last().is_none_or(|last| *last < record) {
                 seen.push(record);
+                return Ok(());
             }
-        }
-        Ok(())
+            seen.binary_search(&record).map(drop).map_err(|place| {
+                let why = format!(
+                    "{record} is at offset {offset} of leader {}, after {}",
+                    at.broker, seen[place]
+                );
+                Failure::new(record.to_string(), why)
+            })
+        })
     }
 }

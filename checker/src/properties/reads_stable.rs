@@ -7,6 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Incremental, Offsets};
 use super::shared::{OneReplica, is_damaged, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -33,14 +34,22 @@ impl Property<Kafka> for ReadsStable {
         replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for ReadsStable {
+    type Memory = ();
+
+    fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let promises = at.promises();
         if !at.leads() || promises.are_all_in(at.log) {
             return Ok(());
         }
         for (offset, record) in promises
             .read
-            .iter()
+            .range(offsets)
             .filter(|(offset, _)| !at.loss_is_declared(**offset))
             .filter(|(offset, record)| !is_damaged(at.ledger, at.partition, **offset, **record))
         {

@@ -23,6 +23,7 @@ use models::world::migration::MigrationView;
 use models::{Kafka, World};
 use sim_core::{Failure, Model};
 
+use super::changes::{Keyed, Offsets};
 use crate::quiescence::is_at_rest;
 
 sim_core::view! { Kafka, Slot, Value;
@@ -37,6 +38,24 @@ sim_core::view! { Kafka, Slot, Value;
         ledger: Ledger(),
         log: Log(one, partition),
         other_log: Log(other, partition),
+    }
+}
+
+impl Keyed for OneReplica<'static> {
+    fn key(slots: &[Slot]) -> Option<(BrokerId, Partition)> {
+        let [Slot::Ledger, Slot::Log(broker, partition)] = *slots else {
+            return None;
+        };
+        Some((broker, partition))
+    }
+}
+
+impl Keyed for TwoReplicas<'static> {
+    fn key(slots: &[Slot]) -> Option<(BrokerId, BrokerId, Partition)> {
+        let [Slot::Ledger, Slot::Log(one, partition), Slot::Log(other, _)] = *slots else {
+            return None;
+        };
+        Some((one, other, partition))
     }
 }
 
@@ -171,12 +190,17 @@ impl OneReplica<'_> {
         }
     }
 
-    /// Fails unless the log has every committed record in the right leader epoch. Records with an excuse are exempt.
-    pub(crate) fn must_hold_committed(&self, role: &str) -> Result<(), Failure> {
+    /// Returns those of the offsets whose records were not deleted.
+    pub(super) fn undeleted(&self, offsets: Offsets) -> Offsets {
+        offsets.start.max(self.promises().purged).min(offsets.end)..offsets.end
+    }
+
+    /// Fails unless the log has the committed records of these offsets in the right leader epoch. Records with an excuse are exempt.
+    pub(crate) fn must_hold_committed(&self, role: &str, offsets: Offsets) -> Result<(), Failure> {
         if self.promises().are_all_in(self.log) {
             return Ok(());
         }
-        let committed = self.promises().committed.range(self.promises().purged..);
+        let committed = self.promises().committed.range(self.undeleted(offsets));
         let is_promised = |stored: &&Stored| {
             self.ledger
                 .excuse(self.partition, stored.offset, stored.record)

@@ -3,6 +3,7 @@
 use models::{Kafka, World};
 use sim_core::{Failure, Property, Registered, StepCheck, StepProperty, register};
 
+use super::changes::{Incremental, NewMonitor, new_monitor};
 use super::harm::{Harm, Kept};
 use super::need::Need;
 use crate::clients::{ClientProperty, Clients};
@@ -61,6 +62,8 @@ pub struct Entry {
     pub about: About,
     /// Check of states, if there is one.
     pub states: Option<Registered<Kafka>>,
+    /// The same check for a whole run, if it can be limited to what each step has changed.
+    pub(crate) monitor: Option<NewMonitor>,
     /// Check of steps, if there is one.
     pub steps: Option<StepProperty<Kafka>>,
     /// Check of the quiescent world at the end of a run, if there is one.
@@ -105,6 +108,14 @@ pub(super) const fn states<P: Property<Kafka> + 'static>(about: About, needs: &'
     }
 }
 
+/// Creates the row of a state property that reads only what a step has changed.
+pub(super) const fn incremental<P: Incremental>(about: About, needs: &'static [Need], harm: Harm) -> Entry {
+    Entry {
+        monitor: Some(new_monitor::<P>),
+        ..states::<P>(about, needs, harm)
+    }
+}
+
 /// Creates the row of a step property.
 pub(super) const fn steps(about: About, check: StepCheck<Kafka>, needs: &'static [Need], harm: Harm) -> Entry {
     unchecked(about, needs, harm).and_steps(check)
@@ -128,6 +139,7 @@ const fn unchecked(about: About, needs: &'static [Need], harm: Harm) -> Entry {
     Entry {
         about,
         states: None,
+        monitor: None,
         steps: None,
         end: None,
         clients: None,
@@ -153,6 +165,13 @@ impl Entry {
             steps: Some(StepProperty { name, claim, check }),
             ..self
         }
+    }
+
+    /// Adds a check of the groups and transactions of a timed run.
+    pub(super) const fn and_clients(mut self, check: ClientCheck) -> Self {
+        let name = self.about.name;
+        self.clients = Some(ClientProperty { name, check });
+        self
     }
 
     /// Adds a check of the quiescent world.

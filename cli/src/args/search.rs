@@ -1,6 +1,8 @@
 //! Arguments of the commands that search: `explore`, `sweep`, `check`, `graph`, `spec`.
 
 use clap::{Args, ValueEnum};
+use sim_formats::scenario::schema::Load;
+use sim_text::input::time_span::TimeSpan;
 
 use super::{OnOff, RackWord};
 use crate::args::parse;
@@ -18,6 +20,7 @@ Examples:
   $ sim explore --release zk-3.9,kraft-3.9 --faults power=1
   $ sim explore --release 3.9 --faults power=1,timeout=2 --fail-on new
   $ sim explore --seed 7
+  $ sim explore --for 10min --set acks=1 --at-once crash=1
 
 The exit code is 1 if the verdict names damage, unless the scenario expects it or --fail-on accepts its cause. In the JSON, the key \
 `answer` has the verdict.
@@ -30,7 +33,9 @@ A seed that meets a known bug runs again with the fix of that bug, so that it ca
 
 If the runs miss a bug of the catalogue, `explore` checks a smaller form of its scenario exhaustively. That takes up to a minute.
 
-If the scenario has a script, `explore` runs it 200 times, each time with different faults at random times.
+If the scenario has a script, `explore` runs it 200 times, each time with different faults at random times or dangerous moments.
+
+With --for, each seed is one timed run of that length, in place of the four stages. --faults stays a total for each run: see docs/long-runs.md.
 
 The number of threads does not change the result of a seed.")]
 pub struct Explore {
@@ -39,7 +44,27 @@ pub struct Explore {
     /// First seed.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed, default_value = "0")]
     pub seed: u64,
-    /// Number of single runs to add to the default search.
+    /// Make timed runs of this virtual length, such as 24h, with a steady load and random faults.
+    ///
+    /// Without a scenario, each seed draws its cluster, its clients and its kinds of faults.
+    #[arg(long = "for", value_name = "TIME", allow_negative_numbers = true, value_parser = run_length, conflicts_with_all = ["kafka", "control_plane", "sampler"])]
+    pub lasts: Option<TimeSpan>,
+    /// Records a second in a run of --for (default: 30, or drawn).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = rate, requires = "lasts", hide_short_help = true)]
+    pub rate: Option<u32>,
+    /// Mean time between two faults of such a run (default: 30s, or drawn).
+    #[arg(long, value_name = "TIME", allow_negative_numbers = true, value_parser = run_length, requires = "lasts", hide_short_help = true)]
+    pub every: Option<TimeSpan>,
+    /// Its kinds of faults, and how many of each may be in effect together, such as crash=2,cut=1.
+    #[arg(
+        long,
+        value_name = "KIND=N,..",
+        value_delimiter = ',',
+        requires = "lasts",
+        hide_short_help = true
+    )]
+    pub at_once: Vec<String>,
+    /// Number of single runs to add to the default search, or of runs with --for.
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::count)]
     pub runs: Option<u64>,
     /// Time limit, instead of a number of seeds.
@@ -123,6 +148,20 @@ pub enum ComparedPart {
     Groups,
     Assignors,
     Brokers,
+}
+
+fn run_length(text: &str) -> Result<TimeSpan, String> {
+    const SECONDS: std::ops::RangeInclusive<u64> = 1..=1_000 * 3_600;
+    let time = text
+        .parse()
+        .ok()
+        .filter(|time: &TimeSpan| SECONDS.contains(&(time.micros() / 1_000_000)));
+    time.ok_or_else(|| "a time from 1s to 1000h with its unit, such as 30s or 24h".to_owned())
+}
+
+fn rate(text: &str) -> Result<u32, String> {
+    let rate = text.parse().ok().filter(|rate| (1..=Load::RATE_MAX).contains(rate));
+    rate.ok_or_else(|| format!("a number from 1 to {}", Load::RATE_MAX))
 }
 
 fn history_steps(text: &str) -> Result<u8, String> {

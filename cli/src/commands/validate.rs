@@ -340,7 +340,9 @@ fn lab(file: &Path) -> Vec<Diagnostic> {
 /// Returns the warnings about a trace, and an error if it no longer reproduces. Fails if it cannot be parsed.
 fn trace(file: &str, bytes: &[u8], content: &mut Content) -> Result<Vec<Diagnostic>, CallError> {
     let text = encoding::decode(file, Kind::Trace, bytes)?;
-    let opened = loaded::repeat(TraceFile::parse(file, &text)?, file)?;
+    let mut trace = TraceFile::parse(file, &text)?;
+    sim_cluster::play::resume(&mut trace)?;
+    let opened = loaded::repeat(trace, file)?;
     content.reproduction = opened.reproduction();
     content.note = opened.reach.note();
 

@@ -3,6 +3,7 @@
 use super::DiskSide;
 use crate::Context;
 use crate::config::TimeModel;
+use crate::fact::Fact;
 use crate::replication::damage::apply_fault;
 use crate::state::replica::Role;
 use crate::terms::disks::{FileFault, LogCommand};
@@ -45,6 +46,7 @@ pub(crate) fn on_log_command(mut at: DiskSide<'_>, cx: &mut Context<'_>, command
         LogCommand::Roll(base) => at.roll(cx, base.unwrap_or(at.log.end())),
         LogCommand::Join(base) => at.log.join_segment(base),
         LogCommand::DeleteSegments(below) => at.log.delete_segments_below(below),
+        LogCommand::Forget(below) => cx.announce(Fact::Forgotten(at.partition, at.log.forget_below(below))),
     }
 }
 

@@ -203,6 +203,8 @@ pub enum LogCommand {
     DeleteSegments(Offset),
     /// Begins to move the replica to this directory (`AlterReplicaLogDirs`). Its own directory cancels a move.
     Move(DirectoryIndex),
+    /// Drops the deleted records below this offset from the log and from the ledger, so that a long run has bounded memory.
+    Forget(Offset),
 }
 
 /// What has happened to the files of a replica.
@@ -341,6 +343,7 @@ impl fmt::Display for LogCommand {
             Self::Join(base) => write!(f, "join two segments at offset {base} of"),
             Self::DeleteSegments(base) => write!(f, "delete the segments below offset {base} of"),
             Self::Move(directory) => write!(f, "move to {directory} the replica of"),
+            Self::Forget(below) => write!(f, "free the deleted records below offset {below} of"),
         }
     }
 }

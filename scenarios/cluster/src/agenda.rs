@@ -1,5 +1,7 @@
 //! The event queue of a cluster: tasks that are due at a later virtual time.
 
+use std::collections::VecDeque;
+
 use models::Kafka;
 use models::terms::ids::ClientId;
 use sim_core::{Action, Instant};
@@ -38,22 +40,39 @@ pub(crate) enum Task {
     Write(ClientId),
     /// Lets the test of a producer continue, which is the job with this number.
     Produce(u32, Box<ProducerTest>),
-    /// Lets an event of the scenario happen that was planned for this time.
-    Event {
-        event: Box<Event>,
-        time: Instant,
-    },
+    /// Tries an event of the scenario again that was not possible at its time.
+    Retry(Box<Event>),
 }
 
 /// The scheduled tasks with their times, in the order in which they were scheduled.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Agenda {
     tasks: Vec<(Instant, Task)>,
+    /// The events that happen while the script goes on, in the order of their times. A long run has thousands.
+    planned: VecDeque<(Instant, Event)>,
 }
 
 impl Agenda {
     pub(crate) fn schedule(&mut self, at: Instant, task: Task) {
         self.tasks.push((at, task));
+    }
+
+    /// Plans an event, behind all others with the same time.
+    pub(crate) fn plan(&mut self, at: Instant, event: Event) {
+        let position = self.planned.partition_point(|(time, _)| *time <= at);
+        self.planned.insert(position, (at, event));
+    }
+
+    /// Removes and returns the first planned event, if it is due.
+    pub(crate) fn take_planned(&mut self, now: Instant) -> Option<Event> {
+        self.planned
+            .pop_front_if(|(time, _)| *time <= now)
+            .map(|(_, event)| event)
+    }
+
+    /// Returns true if an event is planned, or waits until it is possible.
+    pub(crate) fn has_events(&self) -> bool {
+        !self.planned.is_empty() || self.tasks.iter().any(|(_, task)| matches!(task, Task::Retry(_)))
     }
 
     /// Removes and returns the tasks that are due, except those that `must_wait` selects.
@@ -62,9 +81,12 @@ impl Agenda {
         due.map(|(_, task)| task).collect()
     }
 
-    /// Returns the time of each task.
+    /// Returns the time of each task, and that of the next planned event.
     pub(crate) fn times(&self) -> impl Iterator<Item = Instant> {
-        self.tasks.iter().map(|(at, _)| *at)
+        self.tasks
+            .iter()
+            .map(|(at, _)| *at)
+            .chain(self.planned.front().map(|(at, _)| *at))
     }
 
     /// Returns true if the next batch of this producer is scheduled.
@@ -86,12 +108,6 @@ impl Agenda {
 
     /// Returns true if only events are scheduled whose time has not come.
     pub(crate) fn has_only_planned_events(&self) -> bool {
-        let is_planned = |(at, task): &(Instant, Task)| match task {
-            Task::Event { time, .. } => time == at,
-            Task::Intervene(_) => true,
-            Task::Produce(..) => false,
-            Task::Perform(_) | Task::CheckPings | Task::Tool(_) | Task::Reply(..) | Task::Write(_) => false,
-        };
-        self.tasks.iter().all(is_planned)
+        self.tasks.iter().all(|(_, task)| matches!(task, Task::Intervene(_)))
     }
 }

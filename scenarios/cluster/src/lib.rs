@@ -10,6 +10,7 @@
 //! | `cluster` | the facade: owns the parts, runs the event loop, dispatches commands |
 //! | `journal`, [`timeline`] | the observers: the choices of a seed, properties and a journal; a run as plain data over time |
 //! | `lost_records`, `irregular_records` | find the acknowledged records that consumers cannot read, duplicates, and replicas that differ |
+//! | [`random_faults`] | plans random faults, and aims them at dangerous moments of a run |
 //! | [`admin`] | requests of admin clients outside the simulation |
 //! | `operator` | the admin tools |
 //! | `clients` | the workload of a scenario, producers, and the tools that write and read records |
@@ -58,6 +59,7 @@ mod operator;
 pub mod play;
 mod processes;
 mod quiescence;
+pub mod random_faults;
 mod records;
 mod replies;
 mod server_logs;
@@ -75,8 +77,8 @@ pub use execution::NotModelled;
 pub use files::{BatchLayout, FolderKind, LogManager, SegmentLayout};
 pub use intervention::{Intervention, InterventionKind};
 pub use journal::{
-    About, After, AfterFault, AfterViolation, EarlyAck, Effect, Ended, Entry, Journal, LostMajority, Outage, VIOLATED,
-    Watched, without_client,
+    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, IsStopped, Journal, LostMajority, Outage, Tally,
+    VIOLATED, Watched, without_client,
 };
 pub use operator::timed_out;
 pub use processes::ProcessState;

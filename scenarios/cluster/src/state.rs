@@ -5,7 +5,7 @@ use models::message::Msg;
 use models::metadata::{Cluster, PartitionState};
 use models::replication::Leadership;
 use models::state::broker::{Life, Stage};
-use models::state::client::{Client, Work};
+use models::state::client::Client;
 use models::state::directories::LogDirectory;
 use models::state::log::Log;
 use models::state::migration::ControllerKind;
@@ -227,16 +227,6 @@ pub(crate) fn is_cut(world: &World<'_>, from: BrokerId, to: BrokerId) -> bool {
 pub(crate) fn broker_in_turn(world: &World<'_>, count: usize) -> Option<BrokerId> {
     let brokers = || world.config().broker_ids().filter(|id| serves(world, *id));
     brokers().nth(count % brokers().count().max(1))
-}
-
-/// Returns true if a producer has something left to send.
-pub(crate) fn has_records_to_send(world: &World<'_>) -> bool {
-    let works = |client| match &client_state(world, client).work {
-        Work::Producer { left, sending } => *left > 0 || sending.is_some(),
-        Work::Sender(sender) => sender.left > 0 || !sender.is_idle(),
-        Work::Consumer(_) | Work::Relay(_) | Work::Application(_) => false,
-    };
-    world.config().client_ids().any(works)
 }
 
 /// Returns the client with this name.

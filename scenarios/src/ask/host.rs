@@ -55,6 +55,11 @@ pub enum Progress<'p> {
         seeds: u64,
         events: u64,
     },
+    /// The long runs that have ended, and the virtual time of all.
+    LongRuns {
+        runs: u64,
+        time: Duration,
+    },
     /// The states of the small world of a bug.
     SmallWorld(u64),
     /// One of the exhaustive searches begins.

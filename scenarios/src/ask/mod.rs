@@ -6,6 +6,7 @@ mod by_kind;
 mod check;
 pub(crate) mod explore;
 mod host;
+pub mod long;
 pub(crate) mod question;
 mod release;
 mod search;

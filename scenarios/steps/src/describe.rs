@@ -229,7 +229,7 @@ impl Telling<'_, '_> {
             LogCommand::Roll(_) => Some(format!("{node} rolls a segment{place}")),
             LogCommand::Move(target) => Some(format!("the operator moves the replica of {node} to {target}{place}")),
             // Only a run with a clock has these.
-            LogCommand::Join(_) | LogCommand::DeleteSegments(_) => None,
+            LogCommand::Join(_) | LogCommand::DeleteSegments(_) | LogCommand::Forget(_) => None,
         }
     }
 

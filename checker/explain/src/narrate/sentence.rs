@@ -373,6 +373,7 @@ impl StepFormatter<'_, '_> {
             }
             LogCommand::Join(base) => format!("{me} joins two segments{within} at offset {base}"),
             LogCommand::DeleteSegments(base) => format!("{me} deletes its segments{within} below offset {base}"),
+            LogCommand::Forget(below) => format!("{me} frees its deleted records{within} below offset {below}"),
             LogCommand::Move(directory) => {
                 format!("operator moves {} to {directory} of {me}", self.partition(partition))
             }

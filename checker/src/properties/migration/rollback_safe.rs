@@ -11,6 +11,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use crate::properties::About;
+use crate::properties::changes::ALL_OFFSETS;
 use crate::properties::shared::{OneReplica, elections_were_clean, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -65,6 +66,6 @@ impl Property<Kafka> for RollbackSafe {
             ledger,
             log,
         };
-        replica.must_hold_committed("ZooKeeper's ISR member")
+        replica.must_hold_committed("ZooKeeper's ISR member", ALL_OFFSETS)
     }
 }

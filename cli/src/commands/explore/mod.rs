@@ -6,6 +6,8 @@ mod control_plane_brokers;
 mod control_plane_report;
 mod demonstration;
 mod limits;
+mod long;
+mod long_report;
 mod parts;
 mod report;
 mod row;
@@ -41,6 +43,9 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
         refuse_explorer(args, "--control-plane")?;
         return control_plane::run(call, args, name);
     }
+    if let Some(lasts) = args.lasts {
+        return long::run(call, args, lasts);
+    }
     if let Some(given) = args
         .scenario
         .as_deref()
@@ -65,6 +70,9 @@ pub fn run(call: &mut Call<'_>, args: &Explore) -> CommandResult {
 
 /// Prints the answer for the runs of all parts.
 pub fn merge(call: &mut Call<'_>, args: &Explore, parts: Parts) -> CommandResult {
+    if let Some(lasts) = args.lasts {
+        return long::merge(call, args, lasts, &parts);
+    }
     let mut saved = parts::SavedRuns::of(parts)?;
     apply_flags(call, args)?;
     let mut sets = rules::of(call, args)?;

@@ -339,7 +339,7 @@ fn harmed_in(violation: &FirstViolation) -> Vec<Loss> {
     }
 }
 
-fn run_command(play: &SavedPlay) -> Option<String> {
+pub(super) fn run_command(play: &SavedPlay) -> Option<String> {
     let file = quoted(play.file.as_ref()?);
     Some(match play.seed {
         0 => format!("sim run {file}"),

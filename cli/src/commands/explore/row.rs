@@ -167,15 +167,17 @@ fn save_scenario(call: &mut Call<'_>, played: &Played, name: &str) -> SavedPlay 
         faults: Faults::default(),
         ..played.scenario.clone()
     };
-    let text = match played.seed {
-        0 => to_ron(&scenario),
-        seed => format!("// Run it with --seed {seed}.\n{}", to_ron(&scenario)),
+    save_script(call, &scenario, played.seed, name)
+}
+
+/// Saves a scenario that `sim run` repeats with this seed.
+pub(super) fn save_script(call: &mut Call<'_>, scenario: &Scenario, seed: u64, name: &str) -> SavedPlay {
+    let text = match seed {
+        0 => to_ron(scenario),
+        seed => format!("// Run it with --seed {seed}.\n{}", to_ron(scenario)),
     };
     let file = call.keep(name, ".ron", &text);
-    SavedPlay {
-        file,
-        seed: played.seed,
-    }
+    SavedPlay { file, seed }
 }
 
 fn save_trace(call: &mut Call<'_>, played: &Played, name: &str) -> Option<String> {

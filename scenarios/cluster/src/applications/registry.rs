@@ -104,6 +104,13 @@ impl Applications {
         self.next
     }
 
+    /// Drops the records that consumers have kept for the tools that print them.
+    pub(crate) fn forget_received(&mut self) {
+        self.consumers
+            .values_mut()
+            .for_each(|running| running.process.received.clear());
+    }
+
     /// Returns the names of all consumers.
     pub(crate) fn consumer_names(&self) -> impl Iterator<Item = &str> {
         self.consumers.keys().map(String::as_str)

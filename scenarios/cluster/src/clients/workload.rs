@@ -1,14 +1,15 @@
 //! The workload of a scenario's clients: each continues after a pause.
 
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BinaryHeap};
 
 use models::config::{ClientKind, Config, Wants};
 use models::state::client::Work;
 use models::state::slots::{Slot, Value};
-use models::terms::ids::{BrokerId, ClientId, Node, Offset};
+use models::terms::ids::{BrokerId, ClientId, Node, Offset, Partition};
 use models::terms::{Lane, Timer};
 use models::{Kafka, World};
-use sim_core::{Action, Instant, Span};
+use sim_core::{Action, Instant, SmallVec, Span};
 
 use crate::metadata::working_leader;
 use crate::processes::HangingConnections;
@@ -20,78 +21,167 @@ pub(crate) const PRODUCER_PAUSE: Span = Span::from_ms(100);
 /// The longest interval between two fetches of a workload (Kafka: `fetch.max.wait.ms`).
 const CONSUMER_PAUSE: Span = Span::from_ms(500);
 
+/// The clients that continue now, each with whether it may begin its next batch or fetch.
+type Due = SmallVec<(ClientId, bool), 8>;
+
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Workload {
-    /// The time at which each client continues.
-    times: Vec<Instant>,
-    /// The earliest of these times.
-    next: Instant,
-    /// The consumers that fetch records, each with the broker and the high watermark that ended its last wait.
-    consumers: BTreeMap<ClientId, Option<(BrokerId, Offset)>>,
+    clients: Vec<Schedule>,
+    /// The times at which clients continue. An entry is outdated if its client has another time, but the first one never is.
+    queue: BinaryHeap<Reverse<(Instant, ClientId)>>,
+    /// The consumers that fetch records, by their partitions.
+    consumers: BTreeMap<Partition, Vec<ClientId>>,
+    pace: Pace,
+}
+
+#[derive(Clone, Debug)]
+struct Schedule {
+    continues: Instant,
+    /// Under a load, the time of a producer's next batch.
+    sends: Instant,
+    /// Whether it is among the consumers that fetch records.
+    fetches: bool,
+    /// The broker and the high watermark that ended the last wait of a consumer.
+    woken_by: Option<(BrokerId, Offset)>,
+}
+
+/// When producers send their batches.
+#[derive(Clone, Debug, Default)]
+enum Pace {
+    /// After [`PRODUCER_PAUSE`], until they have no records left.
+    #[default]
+    Usual,
+    /// After the interval of each client.
+    Load(Vec<Span>),
+    /// The load has ended, so they only finish the batches that they have begun.
+    Stopped,
 }
 
 impl Workload {
     /// Returns the workload of so many clients, which all begin at this time.
     pub(crate) fn new(clients: usize, begin: Instant) -> Self {
-        Self {
-            times: vec![begin; clients],
-            next: begin,
-            consumers: BTreeMap::new(),
-        }
+        let mut workload = Self::default();
+        workload.grow(clients, begin);
+        workload
     }
 
     /// Adds clients up to this number. They begin at this time.
     pub(crate) fn grow(&mut self, clients: usize, begin: Instant) {
-        if self.times.len() < clients {
-            self.times.resize(clients, begin);
-            self.next = begin;
+        for number in self.clients.len()..clients {
+            self.clients.push(Schedule {
+                continues: begin,
+                sends: begin,
+                fetches: false,
+                woken_by: None,
+            });
+            self.queue.push(Reverse((begin, ClientId(number as u16))));
         }
+    }
+
+    /// Lets each producer send a batch after its interval.
+    pub(crate) fn begin_load(&mut self, intervals: Vec<Span>) {
+        self.pace = Pace::Load(intervals);
+    }
+
+    pub(crate) fn end_load(&mut self) {
+        self.pace = Pace::Stopped;
+    }
+
+    pub(crate) fn is_under_load(&self) -> bool {
+        matches!(self.pace, Pace::Load(_))
+    }
+
+    /// Returns true if a producer has something left to send.
+    pub(crate) fn has_records_to_send(&self, world: &World<'_>) -> bool {
+        let begins_batches = !matches!(self.pace, Pace::Stopped);
+        let works = |client| match &client_state(world, client).work {
+            Work::Producer { left, sending } => begins_batches && *left > 0 || sending.is_some(),
+            Work::Sender(sender) => begins_batches && sender.left > 0 || !sender.is_idle(),
+            Work::Consumer(_) | Work::Relay(_) | Work::Application(_) => false,
+        };
+        world.config().client_ids().any(works)
     }
 
     /// Returns the time at which the next client continues.
     pub(crate) fn next(&self) -> Option<Instant> {
-        (!self.times.is_empty()).then_some(self.next)
+        self.queue.peek().map(|Reverse((time, _))| *time)
     }
 
-    /// Returns the clients whose pause is over, and begins their next pause.
-    pub(crate) fn take_due(&mut self, config: &Config, now: Instant) -> Vec<ClientId> {
-        let mut due = Vec::new();
-        if self.next > now {
-            return due;
+    /// Returns the clients whose pause is over, and begins their next pause. Takes the logs and the clients that may have changed since
+    /// the last call from `written`.
+    pub(crate) fn take_due(&mut self, world: &World<'_>, now: Instant, written: &mut Vec<Slot>) -> Due {
+        let mut due = Due::new();
+        while let Some(Reverse((time, client))) = self.queue.peek().copied().filter(|Reverse((time, _))| *time <= now) {
+            self.queue.pop();
+            if self.clients[usize::from(client.0)].continues == time {
+                due.push((client, self.begin_pause(world.config(), client, now)));
+                written.push(Slot::Client(client));
+            }
         }
-        for (at, time) in self.times.iter_mut().enumerate().filter(|(_, time)| **time <= now) {
-            let pause = match &config.clients[at].kind {
-                ClientKind::Producer(_) => PRODUCER_PAUSE,
-                ClientKind::Consumer(consumer) => {
-                    if consumer.wants == Wants::Records {
-                        self.consumers.entry(ClientId(at as u16)).or_default();
-                    }
-                    CONSUMER_PAUSE
-                }
-            };
-            *time = now + pause;
-            due.push(ClientId(at as u16));
+        due.sort_unstable();
+
+        let paused = due.len();
+        for slot in written.drain(..) {
+            self.wake_consumers(world, slot, now, &mut due);
         }
-        self.next = self.times.iter().copied().min().unwrap_or(now);
+        due[paused..].sort_unstable();
+
+        let is_outdated = |(time, client): (Instant, ClientId)| self.clients[usize::from(client.0)].continues != time;
+        while self.queue.peek().is_some_and(|first| is_outdated(first.0)) {
+            self.queue.pop();
+        }
         due
     }
 
-    /// Returns the consumers whose pause ends early, because the high watermark of their broker has passed their position. The
+    /// Plans the next turn of a client. Returns whether it may begin a batch or a fetch in this one.
+    fn begin_pause(&mut self, config: &Config, client: ClientId, now: Instant) -> bool {
+        let schedule = &mut self.clients[usize::from(client.0)];
+        let (continues, may_send) = match (&config.clients[usize::from(client.0)].kind, &self.pace) {
+            (ClientKind::Consumer(consumer), _) => {
+                if consumer.wants == Wants::Records && !std::mem::replace(&mut schedule.fetches, true) {
+                    self.consumers.entry(consumer.partition).or_default().push(client);
+                }
+                (now + CONSUMER_PAUSE, true)
+            }
+            (ClientKind::Producer(_), Pace::Usual) => (now + PRODUCER_PAUSE, true),
+            (ClientKind::Producer(_), Pace::Stopped) => (now + PRODUCER_PAUSE, false),
+            (ClientKind::Producer(_), Pace::Load(intervals)) => {
+                let may_send = schedule.sends <= now;
+                if may_send {
+                    schedule.sends = now + intervals[usize::from(client.0)];
+                }
+                // A producer also needs a turn to notice that its broker is down.
+                (schedule.sends.min(now + PRODUCER_PAUSE), may_send)
+            }
+        };
+        schedule.continues = continues;
+        self.queue.push(Reverse((continues, client)));
+        may_send
+    }
+
+    /// Ends the pause of the consumers that read this slot, if the high watermark of their broker has passed their position. The
     /// pause stands for a fetch that waits at that broker. Kafka: `DelayedFetch`.
-    pub(crate) fn take_woken(&mut self, world: &World<'_>, now: Instant) -> Vec<ClientId> {
-        let mut woken = Vec::new();
-        for (client, last) in &mut self.consumers {
+    fn wake_consumers(&mut self, world: &World<'_>, slot: Slot, now: Instant, due: &mut Due) {
+        let consumers = match &slot {
+            Slot::Client(client) => std::slice::from_ref(client),
+            Slot::Log(_, partition) => self.consumers.get(partition).map_or(&[][..], Vec::as_slice),
+            _ => &[],
+        };
+        for client in consumers {
+            let Some(schedule) = self
+                .clients
+                .get_mut(usize::from(client.0))
+                .filter(|schedule| schedule.fetches)
+            else {
+                continue;
+            };
             let news = unread_end(world, *client);
-            if news.is_some() && news != *last {
-                *last = news;
-                self.times[usize::from(client.0)] = now + CONSUMER_PAUSE;
-                woken.push(*client);
+            if news.is_some() && news != schedule.woken_by {
+                (schedule.woken_by, schedule.continues) = (news, now + CONSUMER_PAUSE);
+                self.queue.push(Reverse((schedule.continues, *client)));
+                due.push((*client, true));
             }
         }
-        if !woken.is_empty() {
-            self.next = self.times.iter().copied().min().unwrap_or(now);
-        }
-        woken
     }
 }
 
@@ -132,6 +222,7 @@ pub(crate) fn next_workload_action(
     world: &World<'_>,
     hanging: &HangingConnections,
     client: ClientId,
+    may_send: bool,
 ) -> Option<Action<Kafka>> {
     let node = Node::Client(client);
     let state = client_state(world, client);
@@ -141,6 +232,9 @@ pub(crate) fn next_workload_action(
     });
     if is_refused {
         return Some(Action::Fire(node, Timer::Request));
+    }
+    if !may_send {
+        return None;
     }
     state.next_command().map(|command| Action::Command(node, command))
 }

@@ -22,7 +22,7 @@ use crate::files::log_tasks_last;
 use crate::guide::{Choices, Observer};
 use crate::metadata::{is_purged, working_leader};
 use crate::quiescence::Deadlines;
-use crate::state::{client_state, has_records_to_send, life, replica};
+use crate::state::{client_state, life, replica};
 
 /// The longest step of the clock while no work is scheduled.
 const STEP_MAX: Span = Span::from_ms(500);
@@ -124,7 +124,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// Returns true if no task is scheduled, and no client has work left.
     pub(super) fn are_clients_settled(&self) -> bool {
         self.simulation.agenda.has_only_planned_events()
-            && !has_records_to_send(self.world())
+            && !self.workload.has_records_to_send(self.world())
             && self.applications.are_groups_settled(self.world(), &self.coordinators)
     }
 
@@ -136,7 +136,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         match goal {
             Goal::Time => false,
             // The wait behind a command would let the test end before the next command.
-            Goal::Settled | Goal::SettledOrThrottled if simulation.agenda.has_producer() => {
+            Goal::Settled | Goal::SettledOrThrottled
+                if simulation.agenda.has_producer() || self.workload.is_under_load() =>
+            {
                 matches!(goal, Goal::SettledOrThrottled)
             }
             Goal::Settled => {
@@ -181,15 +183,18 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         // The operator has one request in flight at a time, so a tool waits while that of another one is in progress.
         let is_busy = matches!(goal, Goal::AdminResponded) || goal.is_of_coordinators();
         let must_wait = |task: &Task| is_busy && matches!(task, Task::Tool(_));
+        while let Some(event) = self.simulation.agenda.take_planned(self.simulation.core.now()) {
+            self.run_planned_event(event, is_busy);
+        }
         for task in self.simulation.agenda.take_due(self.simulation.core.now(), must_wait) {
-            self.run_task(task);
+            self.run_task(task, is_busy);
         }
         self.continue_workload();
         self.client_runtime().advance();
         self.run_log_tasks();
     }
 
-    fn run_task(&mut self, task: Task) {
+    fn run_task(&mut self, task: Task, is_operator_busy: bool) {
         match task {
             Task::Perform(action) => {
                 if self.perform(&action) {
@@ -207,7 +212,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                 }
                 self.disturb();
             }
-            Task::Event { event, time } => self.run_planned_event(event, time),
+            Task::Retry(event) => self.run_planned_event(*event, is_operator_busy),
             Task::Tool(request) => self.handle_tool_request(&request),
             Task::Reply(ticket, reply) => self.simulation.replies.complete(ticket, reply),
             Task::Produce(job, test) => self.continue_producer_test(job, test),
@@ -222,13 +227,14 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// Lets the clients of the scenario continue whose pause is over.
     fn continue_workload(&mut self) {
         let core = &self.simulation.core;
-        let mut due = self.workload.take_due(core.world().config(), core.now());
-        due.extend(self.workload.take_woken(core.world(), core.now()));
-        for client in due {
+        let due = self
+            .workload
+            .take_due(core.world(), core.now(), &mut self.simulation.written);
+        for (client, may_send) in due {
             if self.simulation.guide.is_over() {
                 return;
             }
-            if let Some(action) = next_workload_action(self.world(), &self.simulation.hanging, client) {
+            if let Some(action) = next_workload_action(self.world(), &self.simulation.hanging, client, may_send) {
                 self.perform(&action);
             }
         }

@@ -7,6 +7,7 @@
 //! | `contexts` | gives each part the access that its trait asks for |
 //! | `execute` | the one match over commands |
 //! | `concurrent` | events that happen at their time while a script goes on |
+//! | `load` | the steady load of a long run, with the retention that bounds its memory |
 //! | `producer_test` | the performance test of a producer, which sends while other commands run |
 //! | `api` | the public calls that work with every guide |
 //! | `session` | the public calls of a cluster with a [`Journal`] |
@@ -18,6 +19,7 @@ mod contexts;
 mod event_loop;
 mod execute;
 mod external;
+mod load;
 mod producer_test;
 mod session;
 mod simulation;
@@ -72,6 +74,8 @@ pub struct Cluster<'c, G = Journal<'c, 'c>> {
     applications: Applications,
     workload: Workload,
     jobs: Jobs,
+    /// Whether the operator waits for the result of an event in `meanwhile`.
+    runs_planned_command: bool,
 }
 
 impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
@@ -83,6 +87,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             applications: Applications::default(),
             workload: Workload::default(),
             jobs: Jobs::default(),
+            runs_planned_command: false,
         }
     }
 }

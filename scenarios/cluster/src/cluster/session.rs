@@ -167,7 +167,11 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
 
     /// Returns the latest time at which a cluster settles. All clients have finished their workload by then.
     pub(crate) fn settled_by(&self) -> Instant {
-        self.now() + SETTLE_MAX + clients::workload_duration(self.world().config())
+        let workload = match self.simulation.guide.scenario().load {
+            Some(_) => Span::ZERO,
+            None => clients::workload_duration(self.world().config()),
+        };
+        self.now() + SETTLE_MAX + workload
     }
 
     /// Ends the run, and returns its result and its last state.
@@ -194,7 +198,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
             let Err(failure) = (property.check)(&clients) else {
                 continue;
             };
-            for violation in client_violations(self, &clients, property, self.guide().decisions().len()) {
+            for violation in client_violations(self, &clients, property, self.guide().steps()) {
                 if !found.iter().any(|earlier| earlier.is_like(&violation)) {
                     found.push(violation);
                 }
@@ -321,6 +325,7 @@ impl<'c> Cluster<'c> {
             time: None,
             after_violation: AfterViolation::GoOn,
             power_loss: PowerLoss::Random,
+            unkept_steps: 0,
         };
         let mut cluster = Self::starting(built, scenario, timed, seed, &bounds, None);
         cluster.simulation.guide.allow_growth();

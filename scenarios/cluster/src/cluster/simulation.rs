@@ -3,6 +3,7 @@
 //! The coordinators follow each step too. They are outside, because they also perform steps while they change their own state.
 
 use models::Kafka;
+use models::state::slots::Slot;
 use models::terms::Batch;
 use models::terms::ids::{BrokerId, Node};
 use sim_core::{Action, Instant, Span};
@@ -18,6 +19,7 @@ use crate::guide::{Choices, Observer};
 use crate::operator::Operator;
 use crate::processes::{HangingConnections, Processes};
 use crate::quiescence::Quiescence;
+use crate::random_faults::FaultDriver;
 use crate::replies::Replies;
 use crate::state::client_state;
 use crate::throttles::{Admission, Fetchers};
@@ -38,6 +40,10 @@ pub(super) struct Simulation<'c, G> {
     pub(super) operator: Operator,
     pub(super) producers: Producers,
     pub(super) relay: Relay,
+    /// `None` unless a search adds faults to the run.
+    pub(super) random_faults: Option<Box<FaultDriver>>,
+    /// The logs and the clients that may have changed since the workload has last looked.
+    pub(super) written: Vec<Slot>,
     /// `None` unless a caller has asked for the timeline.
     pub(super) recorder: Option<Box<Recorder>>,
     /// `None` unless a caller has asked for the stream of steps.
@@ -59,6 +65,8 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             operator,
             producers: Producers::default(),
             relay: Relay::default(),
+            random_faults: None,
+            written: Vec::new(),
             recorder: None,
             stream: None,
         }
@@ -106,6 +114,10 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         if matches!(action, Action::Environment(_)) {
             self.processes.note_fault();
         }
+        self.note_written();
+        if let Some(driver) = &mut self.random_faults {
+            driver.on_step(&self.core.timed, &mut self.agenda);
+        }
         self.hanging.on_step(self.core.world(), action);
         // The steps of a play keep their numbers, so only a cluster that grows suspends timers.
         let may_suspend = self.guide.setup().is_some();
@@ -142,6 +154,18 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             if self.has_sizes() && !self.guide.is_over() {
                 self.perform(coordinators, &command);
             }
+        }
+    }
+
+    fn note_written(&mut self) {
+        let timed = &self.core.timed;
+        let slots = timed.scratch.written.iter().map(|place| timed.world.slots()[*place]);
+        self.written
+            .extend(slots.filter(|slot| matches!(slot, Slot::Log(..) | Slot::Client(_))));
+        // A caller that takes single steps never lets the workload look.
+        if self.written.len() > 2 * timed.world.slots().len() {
+            self.written.sort_unstable();
+            self.written.dedup();
         }
     }
 

@@ -135,11 +135,8 @@ impl Coordinators {
     }
 
     /// Drops the contents of the records that no log has, each time that their number has doubled.
-    fn collect_garbage(&mut self, core: &mut Core<'_>) {
-        let Some(external) = &mut self.external else {
-            return;
-        };
-        if core.records.entry_count() < COLLECT_FROM.max(2 * external.collected) {
+    pub(crate) fn collect_garbage(&mut self, core: &mut Core<'_>) {
+        if core.records.entry_count() < COLLECT_FROM.max(2 * self.collected) {
             return;
         }
         let mut kept: BTreeSet<RecordId> = self.requests.batches().collect();
@@ -155,6 +152,6 @@ impl Coordinators {
         }
         core.records.retain(&kept);
         self.stored.retain(|first, _| kept.contains(first));
-        external.collected = core.records.entry_count();
+        self.collected = core.records.entry_count();
     }
 }

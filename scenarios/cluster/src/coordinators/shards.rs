@@ -40,8 +40,6 @@ pub(super) struct ExternalState {
     pub(super) snapshots: BTreeMap<Place, Snapshot>,
     /// The number of partitions in the configuration when the homes were looked for.
     pub(super) known_partitions: usize,
-    /// The number of records that were left after the last collection.
-    pub(super) collected: usize,
 }
 
 /// The last snapshot of a leader.
@@ -61,6 +59,8 @@ pub enum MemberTimeout {
 /// The coordinators of a cluster, and the requests to them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Coordinators {
+    /// The number of records that were left after the last collection of their contents.
+    pub(super) collected: usize,
     /// The partitions of the internal topics that clients have used.
     pub(super) homes: BTreeSet<Partition>,
     /// The replicas of these partitions that have the role of a leader.

@@ -1,20 +1,22 @@
 //! Gives the owner of a cluster access to the contents of its journal.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use checker::watch::Violation;
 use checker::witness::Reached;
 use models::Kafka;
+use models::state::slots::Value;
 use sim_core::trace::Decision;
 use sim_core::{Instant, Shared};
 use sim_formats::build::ClusterSetup;
 use sim_formats::scenario::schema::Scenario;
 
-use super::early_acks::EarlyAck;
 use super::effects::AfterFault;
 use super::entries::{ClientActivity, Ended, Entry, Values};
 use super::outages::Outage;
 use super::run::Journal;
+use super::tally::Tally;
 
 /// The part of a journal that grows with each step. A saved cluster has no copy of it.
 pub(crate) struct History {
@@ -36,7 +38,10 @@ pub(crate) struct RunResult {
     /// The times without a working leader.
     pub(crate) outages: Vec<Outage>,
     pub(crate) faults: Vec<AfterFault>,
-    pub(crate) early_acks: Vec<EarlyAck>,
+    pub(crate) tally: Tally,
+    /// The number of steps before those of the history, and the state after them.
+    pub(crate) skipped_steps: usize,
+    pub(crate) resumed: Option<Arc<[Value]>>,
     /// `None` unless a caller has asked for it.
     pub(crate) client_activity: Option<ClientActivity>,
 }
@@ -122,7 +127,9 @@ impl<'c> Journal<'c, '_> {
             reasons: self.reasons,
             reached: self.reached,
             outages: self.outages.lasting(),
-            early_acks: self.early_acks.0,
+            tally: self.tally,
+            skipped_steps: self.skipped_steps,
+            resumed: self.resumed,
             client_activity: self.client_activity,
         }
     }

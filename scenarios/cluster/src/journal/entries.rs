@@ -78,6 +78,8 @@ pub enum Ended {
     Violated,
     /// The cluster did not settle.
     Restless,
+    /// The caller has ended it, for example at a deadline.
+    Interrupted,
 }
 
 impl Ended {
@@ -85,7 +87,7 @@ impl Ended {
     pub(crate) fn is_undecided(self) -> bool {
         match self {
             Self::TooLong | Self::Exhausted(_) | Self::Restless => true,
-            Self::Quiet | Self::Bound | Self::Violated => false,
+            Self::Quiet | Self::Bound | Self::Violated | Self::Interrupted => false,
         }
     }
 }
@@ -126,6 +128,8 @@ pub(crate) struct Bounds {
     pub(crate) after_violation: AfterViolation,
     /// The extent of each power loss.
     pub(crate) power_loss: PowerLoss,
+    /// The number of steps at the beginning that the journal does not keep. Unless it is 0, the journal has no lines, outages or losses.
+    pub(crate) unkept_steps: usize,
 }
 
 /// The work of clients and coordinators between the steps.

@@ -1,7 +1,8 @@
 //! The journal of a run: makes the random choices of a seed, and observes each step.
 
 use std::cell::Cell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
 
 use checker::losses::Acknowledged;
 use checker::settling::NEVER;
@@ -9,6 +10,7 @@ use checker::watch::{Checked, Violation, Watch};
 use checker::witness::Reached;
 use models::config::TRANSACTION_STATE;
 use models::library::producer::DRAW;
+use models::state::slots::Value;
 use models::terms::Event as Happening;
 use models::terms::choices::UNFLUSHED_BATCHES_LOST;
 use models::terms::ids::{BrokerId, RecordId, TopicIndex};
@@ -17,7 +19,7 @@ use models::world::clock;
 use models::world::limits::Counter;
 use models::{Kafka, World};
 use sim_core::trace::Decision;
-use sim_core::{Action, Chooser, Instant, Offer, Purpose, Scratch, Seeded, Shared, Span, Stream, Timed};
+use sim_core::{Action, Chooser, Instant, Offer, Purpose, Seeded, Shared, Span, Stream, Timed};
 use sim_formats::build::ClusterSetup;
 use sim_formats::internal_topics::GROUP_OFFSETS;
 use sim_formats::scenario::event::Event;
@@ -26,15 +28,16 @@ use sim_formats::scenario::schema::Scenario;
 use sim_formats::trace::what;
 
 use super::changes::{Changes, failed_writes};
-use super::early_acks::EarlyAcks;
 use super::effects::ReportCursor;
 use super::entries::{About, AfterViolation, Bounds, ClientActivity, Ended, Entry, PowerLoss, Values, Watched};
 use super::outages::Outages;
-use super::pacing::CheckPacing;
+use super::page_cache::PageCaches;
 use super::sessions::SessionOrder;
 use super::stalls::Stalls;
+use super::tally::Tally;
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
+use crate::external::is_internal;
 use crate::guide::{Admit, Choices, Observer};
 use crate::throttles::Admission;
 
@@ -44,11 +47,19 @@ pub const VIOLATED: &str = "VIOLATED ";
 /// The number of different seeds of a placement. A trace has room for supplied values of nine digits.
 const PLACEMENT_SEEDS: u64 = 1_000_000;
 
+/// A caller that can end the run is asked after so many steps.
+const STEPS_BETWEEN_QUESTIONS: usize = 1_024;
+
+/// Returns true if a run should end now.
+pub type IsStopped<'s> = &'s (dyn Fn() -> bool + Sync);
+
 /// Makes the choices of a run.
 #[derive(Clone)]
 struct SeededChooser {
     stream: Stream,
     power_loss: PowerLoss,
+    /// For the current action, the batches of each log that the operating system has not written back.
+    dirty_batches: VecDeque<u32>,
     /// The draws of partitioners. With seed 0, each draw selects the next partition.
     draws: Option<Stream>,
     /// The seeds of placements. With seed 0, each placement begins with the first broker.
@@ -57,10 +68,16 @@ struct SeededChooser {
 
 impl Chooser for SeededChooser {
     fn choose(&mut self, what: &'static str, of: u32) -> u32 {
+        if what == DRAW {
+            return self.draws.as_mut().map_or(0, |draws| draws.below(of.into()) as u32);
+        }
+        if what != UNFLUSHED_BATCHES_LOST {
+            return Seeded(&mut self.stream).choose(what, of);
+        }
+        let lost_max = self.dirty_batches.pop_front().unwrap_or(u32::MAX).min(of - 1);
         match self.power_loss {
-            _ if what == DRAW => self.draws.as_mut().map_or(0, |draws| draws.below(of.into()) as u32),
-            PowerLoss::Worst if what == UNFLUSHED_BATCHES_LOST => of - 1,
-            PowerLoss::Worst | PowerLoss::Random => Seeded(&mut self.stream).choose(what, of),
+            PowerLoss::Worst => lost_max,
+            PowerLoss::Random => Seeded(&mut self.stream).choose(what, lost_max + 1),
         }
     }
 
@@ -110,7 +127,13 @@ pub struct Journal<'c, 'w> {
     /// The index of the current event of the script.
     pub(super) event: usize,
     pub(super) entries: Vec<Entry>,
+    /// The steps after the skipped ones.
     pub(super) decisions: Vec<Decision<Kafka>>,
+    /// The number of steps at the beginning that are not kept, and the number of those that have happened.
+    unkept_steps: usize,
+    pub(super) skipped_steps: usize,
+    /// The state after all steps that are not kept.
+    pub(super) resumed: Option<Arc<[Value]>>,
     pub(super) labels: BTreeMap<String, usize>,
     /// The first violation of each property, and its step.
     pub(super) violations: Vec<(usize, Violation)>,
@@ -119,7 +142,8 @@ pub struct Journal<'c, 'w> {
     pub(super) reached: Reached,
     pub(super) outages: Outages,
     pub(super) stalls: Stalls,
-    pub(super) early_acks: EarlyAcks,
+    pub(super) tally: Tally,
+    page_caches: PageCaches,
     /// All acknowledged records.
     pub(super) acknowledged: Acknowledged,
     /// All faults and starts, with their times.
@@ -136,8 +160,8 @@ pub struct Journal<'c, 'w> {
     changes: Changes,
     pub(super) watch: Watch,
     pub(super) checked: Checked,
-    /// `None` without external clients.
-    pacing: Option<CheckPacing>,
+    has_external_clients: bool,
+    is_stopped: Option<IsStopped<'w>>,
     steps_end: usize,
     ends_as: Ended,
     pub(super) time_end: Option<Instant>,
@@ -177,13 +201,17 @@ impl<'c, 'w> Journal<'c, 'w> {
             event: 0,
             entries: Vec::new(),
             decisions: Vec::new(),
+            unkept_steps: bounds.unkept_steps,
+            skipped_steps: 0,
+            resumed: None,
             labels: BTreeMap::new(),
             violations: Vec::new(),
             reasons: Vec::new(),
             reached: Reached::default(),
             outages: Outages::default(),
             stalls: Stalls::default(),
-            early_acks: EarlyAcks::default(),
+            tally: Tally::default(),
+            page_caches: PageCaches::default(),
             acknowledged: Acknowledged::default(),
             faults: Vec::new(),
             failed_writes: Vec::new(),
@@ -194,6 +222,7 @@ impl<'c, 'w> Journal<'c, 'w> {
             choices: SeededChooser {
                 stream: Stream::new(seed, Purpose::Choices),
                 power_loss: bounds.power_loss,
+                dirty_batches: VecDeque::new(),
                 draws: (seed != 0).then(|| Stream::new(seed, Purpose::Workload)),
                 placements: None,
             },
@@ -201,7 +230,8 @@ impl<'c, 'w> Journal<'c, 'w> {
             changes: Changes::of(&timed.world, hidden_topics(&built, &scenario)),
             watch: built.watch(&timed.world),
             checked: Checked::default(),
-            pacing: None,
+            has_external_clients: false,
+            is_stopped: None,
             steps_end: bounds.steps,
             ends_as: bounds.ends_as,
             time_end: bounds.time.map(|time| begin + time.min(NEVER)),
@@ -219,28 +249,74 @@ impl<'c, 'w> Journal<'c, 'w> {
     }
 
     pub(crate) fn admit_external_clients(&mut self) {
-        self.pacing = Some(CheckPacing::default());
+        self.has_external_clients = true;
     }
 
-    /// Returns the properties that fail after the last step.
-    fn new_violations(&mut self, world: &World<'c>, scratch: &Scratch<Kafka>) -> Vec<Violation> {
-        let has_violation = !self.violations.is_empty();
-        if self
-            .pacing
-            .as_mut()
-            .is_none_or(|pacing| pacing.is_due(scratch, has_violation))
-        {
-            return self.watch.all_new(world, scratch, &mut self.checked);
-        }
-        let of_step = scratch.failures.iter().cloned();
-        of_step
-            .map(|(property, failure)| Violation { property, failure })
-            .collect()
+    /// Ends the run soon after `is_stopped` returns true.
+    pub(crate) fn stop_when(&mut self, is_stopped: IsStopped<'w>) {
+        self.is_stopped = Some(is_stopped);
+    }
+
+    /// Returns the number of the last step.
+    pub(crate) fn steps(&self) -> usize {
+        self.skipped_steps + self.decisions.len()
+    }
+
+    /// Returns false if the journal only checks the properties, so that its memory does not grow.
+    fn has_history(&self) -> bool {
+        self.unkept_steps == 0
     }
 
     /// Returns the number of the last step, and the virtual time since the beginning.
     pub(super) fn moment(&self, now: Instant) -> (usize, Span) {
-        (self.decisions.len(), now.saturating_since(self.begin))
+        (self.steps(), now.saturating_since(self.begin))
+    }
+
+    /// Keeps the last step, or only counts it.
+    fn note_decision(&mut self, timed: &Timed<'c, Kafka>, action: &Action<Kafka>) {
+        if self.skipped_steps == self.unkept_steps {
+            return self.decisions.push(Decision::performed(action, &timed.scratch));
+        }
+        self.skipped_steps += 1;
+        if self.skipped_steps == self.unkept_steps {
+            self.resumed = Some(timed.world.values().into());
+        }
+    }
+
+    /// Notes what the last step means for records, outages and faults, and writes its lines.
+    fn note_history(&mut self, timed: &Timed<'c, Kafka>, action: &Action<Kafka>) {
+        let (world, scratch, now) = (&timed.world, &timed.scratch, timed.now());
+        let (step, time) = self.moment(now);
+        self.acknowledged.note(world, scratch, action);
+        self.outages.note(world, &scratch.written, time);
+        self.stalls.note(world, action, &scratch.written, time);
+        self.note_fault(action, time);
+        let failed = failed_writes(&self.built, scratch, action);
+        self.failed_writes.extend(failed.map(|error| (time, error)));
+
+        for (about, text) in self.changes.after((&self.built, &self.values), world, scratch, action) {
+            self.add_line(now, about, text);
+        }
+        if let (Some(watching), Some(before)) = (self.watching.0.as_mut(), self.before.take()) {
+            let what = what(&before, action);
+            watching(&Watched { step, time, what });
+        }
+    }
+
+    /// Ends the run if a counter or the number of steps has reached its limit, or if the caller asks for that.
+    fn end_at_limits(&mut self, timed: &Timed<'c, Kafka>) {
+        let mut written = timed.scratch.written.iter().map(|index| &timed.world.values()[*index]);
+        if let Some(counter) = written.find_map(Counter::exhausted_in) {
+            self.ended = Some(Ended::Exhausted(counter));
+            let text = format!("the run stops, because {}", counter.reached_limit());
+            self.add_line(timed.now(), About::Cluster, text);
+        } else if self.steps() >= self.steps_end {
+            self.ended = Some(self.ends_as);
+        } else if self.steps().is_multiple_of(STEPS_BETWEEN_QUESTIONS)
+            && self.is_stopped.is_some_and(|is_stopped| is_stopped())
+        {
+            self.ended = Some(Ended::Interrupted);
+        }
     }
 
     /// Notes a fault, or a start. Those at the same time are one.
@@ -273,6 +349,9 @@ impl<'c, 'w> Journal<'c, 'w> {
     }
 
     pub(super) fn add_line(&mut self, now: Instant, about: About, text: String) {
+        if !self.has_history() {
+            return;
+        }
         let (step, time) = self.moment(now);
         self.entries.push(Entry::Line {
             step,
@@ -293,7 +372,8 @@ impl<'c, 'w> Journal<'c, 'w> {
         self.reasons.push(reason.clone());
         let text = format!("{VIOLATED}{}: {reason}", violation.property);
         self.add_line(now, About::Cluster, text);
-        self.violations.push((self.decisions.len(), violation));
+        self.checked.retire(violation.property);
+        self.violations.push((self.steps(), violation));
         if self.after_violation == AfterViolation::Stop {
             self.ended = Some(Ended::Violated);
         }
@@ -302,6 +382,14 @@ impl<'c, 'w> Journal<'c, 'w> {
     /// Returns true if a liveness property fails in this state.
     pub(crate) fn is_something_missing(&self, timed: &Timed<'c, Kafka>) -> bool {
         self.watch.in_the_end(&timed.world).is_some()
+    }
+
+    /// Returns the liveness properties that fail in this state. In a busy cluster, that may be only for a moment.
+    pub(crate) fn missing(&self, world: &World<'_>) -> Vec<&'static str> {
+        self.watch
+            .all_in_the_end(world)
+            .map(|violation| violation.property)
+            .collect()
     }
 
     /// Checks the properties of the last state.
@@ -316,6 +404,7 @@ impl<'c, 'w> Journal<'c, 'w> {
 impl<'c> Choices<'c> for Journal<'c, '_> {
     fn perform(&mut self, timed: &mut Timed<'c, Kafka>, offer: &Offer<Kafka>) {
         self.before = self.watching.0.is_some().then(|| timed.world.clone());
+        self.choices.dirty_batches = self.page_caches.dirty_batches(&timed.world, offer, timed.now());
         clock::perform(timed, offer, &mut self.choices);
     }
 
@@ -359,7 +448,7 @@ impl<'c> Choices<'c> for Journal<'c, '_> {
 
     /// A jump of the clock would shorten the outages that real clients see.
     fn tool_start(&self) -> Option<Span> {
-        self.pacing.is_some().then_some(Span::ZERO)
+        self.has_external_clients.then_some(Span::ZERO)
     }
 
     /// On one machine, the first broker has Kafka's port, and the others have the next ones.
@@ -371,43 +460,22 @@ impl<'c> Choices<'c> for Journal<'c, '_> {
 
 impl<'c> Observer<'c> for Journal<'c, '_> {
     fn on_step(&mut self, timed: &Timed<'c, Kafka>, action: &Action<Kafka>) {
-        let world = &timed.world;
-        let scratch = &timed.scratch;
-        let now = timed.now();
-        self.decisions.push(Decision::performed(action, scratch));
+        let (world, scratch) = (&timed.world, &timed.scratch);
+        self.note_decision(timed, action);
         self.reached.note(world.config(), scratch);
-        self.acknowledged.note(world, scratch, action);
-        let (step, time) = self.moment(now);
-        self.outages.note(world, &scratch.written, time);
-        self.stalls.note(world, action, &scratch.written, time);
-        self.early_acks.note(world, scratch, time);
-        self.note_fault(action, time);
-        let failed = failed_writes(&self.built, scratch, action);
-        self.failed_writes.extend(failed.map(|error| (time, error)));
-        for (about, text) in self.changes.after((&self.built, &self.values), world, scratch, action) {
-            self.add_line(now, about, text);
-        }
-        if let (Some(watching), Some(before)) = (self.watching.0.as_mut(), self.before.take()) {
-            let what = what(&before, action);
-            watching(&Watched { step, time, what });
-        }
-        for violation in self.new_violations(world, scratch) {
-            self.violated(world, now, violation);
+        self.tally.note(scratch, |partition| {
+            !is_internal(&world.config().topic_of(partition).name)
+        });
+        self.page_caches.note(world, &scratch.written, timed.now());
+        if self.has_history() {
+            self.note_history(timed, action);
         }
 
-        let mut written = scratch.written.iter().map(|index| &world.values()[*index]);
-        if self.ended.is_none()
-            && let Some(counter) = written.find_map(Counter::exhausted_in)
-        {
-            self.ended = Some(Ended::Exhausted(counter));
-            self.add_line(
-                now,
-                About::Cluster,
-                format!("the run stops, because {}", counter.reached_limit()),
-            );
+        for violation in self.watch.all_new(world, scratch, &mut self.checked) {
+            self.violated(world, timed.now(), violation);
         }
-        if self.decisions.len() >= self.steps_end && self.ended.is_none() {
-            self.ended = Some(self.ends_as);
+        if self.ended.is_none() {
+            self.end_at_limits(timed);
         }
     }
 
@@ -421,7 +489,9 @@ impl<'c> Observer<'c> for Journal<'c, '_> {
     }
 
     fn on_record(&mut self, record: RecordId, text: &str) {
-        self.values.insert(record, text.to_owned());
+        if self.has_history() {
+            self.values.insert(record, text.to_owned());
+        }
     }
 
     fn on_timeout(&mut self, now: Instant) {

@@ -19,7 +19,11 @@ pub(super) fn scripted(scenario: &Scenario) -> Cow<'_, Scenario> {
     {
         return Cow::Borrowed(scenario);
     }
-    let members = scenario.clients.iter().filter_map(joining);
+    let members = scenario
+        .clients
+        .iter()
+        .filter(|client| client.needs_slots())
+        .flat_map(Client::members);
     let transactions = scenario
         .clients
         .iter()
@@ -29,33 +33,6 @@ pub(super) fn scripted(scenario: &Scenario) -> Cow<'_, Scenario> {
     scripted.script = members.chain(transactions).collect();
     scripted.clock = Some(Clock::On);
     Cow::Owned(scripted)
-}
-
-fn joining(client: &Client) -> Option<Event> {
-    let Client::Member {
-        id,
-        group,
-        topic,
-        protocol,
-        assignor,
-        reset,
-        isolation,
-        ..
-    } = client
-    else {
-        return None;
-    };
-    Some(Event::Consume {
-        consumer: id.clone(),
-        group: group.clone(),
-        topics: vec![topic.clone()],
-        assignor: assignor.clone(),
-        protocol: *protocol,
-        reset: *reset,
-        isolation: *isolation,
-        session: None,
-        at: None,
-    })
 }
 
 /// Returns the calls of a transactional producer. Its records are called `p-1`, `p-2`, ... and go to its partitions in turn.

@@ -62,7 +62,11 @@ impl ClientLog {
             Some(violated) if violated.step == steps => AfterViolation::Stop,
             Some(_) | None => AfterViolation::GoOn,
         };
-        let mut bounds = bounds(built, scenario, &Options { seed, until }, after_violation);
+        let manner = super::Manner {
+            after_violation,
+            ..Default::default()
+        };
+        let mut bounds = bounds(built, scenario, &Options { seed, until }, manner);
         bounds.steps = bounds.steps.min(steps + 1);
         let mut player = Player::new(Cluster::of_scenario(built, scenario, seed, &bounds, None), until);
         player.cluster.guide_mut().collect_client_activity();

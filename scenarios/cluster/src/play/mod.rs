@@ -2,17 +2,19 @@
 
 mod applications;
 mod client_log;
-mod disk_offers;
 mod groups;
 mod lines;
-mod offers;
+mod load;
+mod long;
 mod operator;
 mod other_cluster;
 mod sampled;
 mod script;
+mod shorten;
 mod text;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use checker::properties::shared::ledger;
 use checker::settling::NEVER;
@@ -43,14 +45,16 @@ use crate::driver::Goal;
 use crate::guide::Observer;
 use crate::intervention::Intervention;
 use crate::irregularities::Irregularity;
-use crate::journal::{Bounds, EarlyAck, Journal, PowerLoss};
+use crate::journal::{Bounds, IsStopped, Journal, PowerLoss, Tally};
 use crate::losses::Loss;
 use crate::metadata::lacks_a_leader;
 use crate::operator::OperatorContext;
 use crate::{AfterFault, AfterViolation, Cluster, Ended, Entry, Outage, Watched};
 
 pub use client_log::{ClientLog, has_word, reproduce};
+pub use long::{Leg, LongRun};
 pub use sampled::{FailingPlay, Removable, Script};
+pub use shorten::{Reproduction, resume};
 pub use text::{Show, Table, event_lines, table};
 
 /// The default step limit.
@@ -61,6 +65,9 @@ const STEPS_OF_REPLICA: usize = 1_000;
 
 /// The step limit per record of a large workload.
 const STEPS_OF_RECORD: usize = 100;
+
+/// The step limit of a play with a load. Its steps then take about a gigabyte.
+const STEPS_OF_LOAD_MAX: usize = 5_000_000;
 
 /// Longer than the interval of each timer that can restore something (`leader.imbalance.check.interval.seconds`).
 const RARE_TIMERS: Span = Span::from_s(400);
@@ -95,6 +102,9 @@ pub struct Played {
     pub entries: Vec<Entry>,
     /// All decisions.
     pub decisions: Vec<Decision<Kafka>>,
+    /// The number of steps that the play has not kept, and the state after them. `decisions` then has only the later ones.
+    skipped_steps: usize,
+    resumed: Option<Arc<[Value]>>,
     /// The last step before each label.
     pub labels: BTreeMap<String, usize>,
     /// The first violation.
@@ -118,8 +128,8 @@ pub struct Played {
     pub outages: Vec<Outage>,
     /// The faults and starts, with their effects on clients.
     pub faults: Vec<AfterFault>,
-    /// The first acknowledgements that have not waited for the followers.
-    pub early_acks: Vec<EarlyAck>,
+    /// The numbers of acknowledged and of read records.
+    pub tally: Tally,
     /// The acknowledged records that consumers cannot read at the end.
     pub losses: Vec<Loss>,
     /// The records that are stored twice or out of order at the end, and those in which replicas differ.
@@ -165,17 +175,25 @@ impl Played {
     /// # Errors
     /// Never, because the scenario was built before.
     pub fn trace(&self) -> Result<TraceFile, Refusal> {
+        let scenario = Scenario {
+            resumed: self.resumed.clone(),
+            ..self.scenario.clone()
+        };
         let mut trace = TraceFile::record(&Run {
-            scenario: &self.scenario,
+            scenario: &scenario,
             pace: TimeModel::Clock,
             seed: self.seed,
             decisions: &self.decisions,
             violation: self.violation.as_ref(),
         })?;
         if let (Some(violated), Some((step, _))) = (&mut trace.header.violated, self.violations.first()) {
-            violated.step = *step;
+            violated.step = step - self.skipped_steps;
         }
-        trace.header.labels.clone_from(&self.labels);
+        trace.header.after_steps = self.skipped_steps;
+        let labels = self.labels.iter();
+        trace.header.labels = labels
+            .filter_map(|(label, step)| Some((label.clone(), step.checked_sub(self.skipped_steps)?)))
+            .collect();
         Ok(trace)
     }
 }
@@ -202,29 +220,53 @@ pub fn play_and(
     options: &Options,
     watching: Option<&mut dyn FnMut(&Watched)>,
 ) -> Result<Played, Refusal> {
-    played((after_violation, PowerLoss::Random), scenario, options, watching)
+    let manner = Manner {
+        after_violation,
+        ..Manner::default()
+    };
+    played(manner, scenario, options, watching)
 }
 
-/// Plays a scenario so that each power loss destroys all unflushed records.
+/// Plays a scenario so that each power loss destroys all records that are only in the page cache.
 pub fn play_at_worst(scenario: &Scenario) -> Result<Played, Refusal> {
-    let options = Options::default();
-    played((AfterViolation::GoOn, PowerLoss::Worst), scenario, &options, None)
+    let manner = Manner {
+        power_loss: PowerLoss::Worst,
+        ..Manner::default()
+    };
+    played(manner, scenario, &Options::default(), None)
 }
 
-fn played(
-    (after_violation, power_loss): (AfterViolation, PowerLoss),
+/// How a scenario is played, beyond the options of its user.
+#[derive(Clone, Copy, Default)]
+struct Manner<'m> {
+    after_violation: AfterViolation,
+    power_loss: PowerLoss,
+    /// See [`Bounds::unkept_steps`].
+    unkept_steps: usize,
+    is_stopped: Option<IsStopped<'m>>,
+}
+
+impl<'m> Manner<'m> {
+    /// Plays up to the first violation, and keeps no steps.
+    fn only_checking(is_stopped: IsStopped<'m>) -> Self {
+        Self {
+            after_violation: AfterViolation::Stop,
+            unkept_steps: usize::MAX,
+            is_stopped: Some(is_stopped),
+            ..Self::default()
+        }
+    }
+}
+
+fn played<'w>(
+    manner: Manner<'w>,
     scenario: &Scenario,
     options: &Options,
-    watching: Option<&mut dyn FnMut(&Watched)>,
+    watching: Option<&'w mut dyn FnMut(&Watched)>,
 ) -> Result<Played, Refusal> {
     let scenario = &*applications::scripted(scenario);
     let built = build(scenario, Some(TimeModel::Clock))?;
-    let bounds = Bounds {
-        power_loss,
-        ..bounds(&built, scenario, options, after_violation)
-    };
-    let cluster = Cluster::of_scenario(&built, scenario, options.seed, &bounds, watching);
-    let mut player = Player::new(cluster, options.until);
+    let mut player = Player::of(&built, scenario, manner, options, watching);
     player.play();
     Ok(player.played(options.seed))
 }
@@ -242,17 +284,20 @@ pub fn play_recorded(
     let options = Options::default();
     let scenario = &*applications::scripted(scenario);
     let built = build(scenario, Some(TimeModel::Clock))?;
-    let bounds = bounds(&built, scenario, &options, after_violation);
-    let mut cluster = Cluster::of_scenario(&built, scenario, options.seed, &bounds, None);
-    cluster.stream(partition);
-    cluster.plan_interventions(interventions);
-    let mut player = Player::new(cluster, options.until);
+    let manner = Manner {
+        after_violation,
+        ..Manner::default()
+    };
+    let mut player = Player::of(&built, scenario, manner, &options, None);
+    player.cluster.stream(partition);
+    player.cluster.plan_interventions(interventions);
     player.play();
     let stream = std::mem::take(player.cluster.stream(partition));
     Ok((player.played(options.seed), stream))
 }
 
 /// A script that is played on a cluster.
+#[derive(Clone)]
 struct Player<'p, 'w> {
     cluster: Cluster<'p, Journal<'p, 'w>>,
     built: Shared<'p, ClusterSetup>,
@@ -269,9 +314,26 @@ struct Player<'p, 'w> {
     /// Number of script events played so far.
     begun: usize,
     client_violations: Vec<ClientViolation>,
+    /// The transactional producers of a load.
+    transactions: Vec<load::Transactions>,
 }
 
 impl<'p, 'w> Player<'p, 'w> {
+    fn of(
+        built: &'p ClusterSetup,
+        scenario: &'p Scenario,
+        manner: Manner<'w>,
+        options: &Options,
+        watching: Option<&'w mut dyn FnMut(&Watched)>,
+    ) -> Self {
+        let bounds = bounds(built, scenario, options, manner);
+        let mut cluster = Cluster::of_scenario(built, scenario, options.seed, &bounds, watching);
+        if let Some(is_stopped) = manner.is_stopped {
+            cluster.guide_mut().stop_when(is_stopped);
+        }
+        Self::new(cluster, options.until)
+    }
+
     fn new(cluster: Cluster<'p, Journal<'p, 'w>>, until: Until) -> Self {
         Self {
             built: cluster.guide().built().clone(),
@@ -284,6 +346,7 @@ impl<'p, 'w> Player<'p, 'w> {
             written: Vec::new(),
             begun: 0,
             client_violations: Vec::new(),
+            transactions: Vec::new(),
         }
     }
 
@@ -297,6 +360,7 @@ impl<'p, 'w> Player<'p, 'w> {
         self.begin_cold();
         let meanwhile = &scenario.meanwhile;
         self.cluster.plan_events(self.cluster.guide().begin(), meanwhile);
+        self.begin_load();
         self.start_groups();
         let (script, begin) = (&scenario.script[..count], self.cluster.guide().begin());
         for (at, event) in script.iter().enumerate() {
@@ -313,8 +377,22 @@ impl<'p, 'w> Player<'p, 'w> {
 
     fn play(&mut self) {
         self.begin(self.scenario.script.len());
+        if let Some(load) = &self.scenario.load {
+            let end = self.cluster.guide().begin() + span(load.lasts);
+            self.play_load(|player| player.cluster.now() >= end);
+        }
+        self.finish();
+    }
+
+    /// Plays what follows the script and the load: the last events in `meanwhile`, and the checks of a settled cluster.
+    fn finish(&mut self) {
+        if self.cluster.is_under_load() {
+            self.cluster.end_load();
+        }
         let (meanwhile, begin) = (&self.scenario.meanwhile, self.cluster.guide().begin());
+        let is_past = |time| self.scenario.load.is_some() && begin + span(time) < self.cluster.now();
         if let Some(last) = meanwhile.iter().filter_map(Event::at).max()
+            && !is_past(last)
             && !self.is_over()
         {
             // The last event is due at this time, and happens just after it.
@@ -342,7 +420,7 @@ impl<'p, 'w> Player<'p, 'w> {
     fn await_recovery(&mut self) {
         let cluster = &mut self.cluster;
         let is_missing = || cluster.guide().is_something_missing(cluster.timed()) || lacks_a_leader(cluster.world());
-        if !self.scenario.meanwhile.is_empty() && is_missing() {
+        if (!self.scenario.meanwhile.is_empty() || self.scenario.load.is_some()) && is_missing() {
             cluster.wait(RARE_TIMERS);
             cluster.run(cluster.settled_by(), &Goal::Settled);
         }
@@ -350,7 +428,9 @@ impl<'p, 'w> Player<'p, 'w> {
 
     fn played(self, seed: u64) -> Played {
         let groups = self.cluster.all_groups();
-        let repeated = self.cluster.core().ledger.repeated_reads();
+        let of_clients = &self.cluster.core().ledger;
+        let (repeated, read_by_groups, reached_by_clients) =
+            (of_clients.repeated_reads(), of_clients.received(), of_clients.reached());
         let unchecked = self.cluster.coordinators().without_coordinator(self.cluster.world());
         let open_transactions = self.cluster.open_transactions();
         let losses = self.cluster.losses();
@@ -376,6 +456,8 @@ impl<'p, 'w> Player<'p, 'w> {
             ended,
             entries: run.history.entries,
             decisions: run.history.decisions,
+            skipped_steps: run.skipped_steps,
+            resumed: run.resumed,
             labels: run.labels,
             violations: run.violations,
             reasons: run.reasons,
@@ -383,10 +465,13 @@ impl<'p, 'w> Player<'p, 'w> {
             repeated,
             unchecked,
             open_transactions,
-            reached: run.reached,
+            reached: Reached(run.reached.0 | reached_by_clients.0),
             outages: run.outages,
             faults: run.faults,
-            early_acks: run.early_acks,
+            tally: Tally {
+                read: run.tally.read + read_by_groups,
+                ..run.tally
+            },
             losses,
             irregularities,
         }
@@ -402,13 +487,16 @@ impl<'c> Cluster<'c> {
         }
         let mut player = Player::new(self, Until::Quiet);
         player.begin(events);
+        if player.cluster.is_under_load() {
+            player.cluster.end_load();
+        }
         player.cluster.settle();
         player.cluster
     }
 }
 
 /// Returns the bounds of a play: those of the caller, or else those of the scenario.
-fn bounds(built: &ClusterSetup, scenario: &Scenario, options: &Options, after_violation: AfterViolation) -> Bounds {
+fn bounds(built: &ClusterSetup, scenario: &Scenario, options: &Options, manner: Manner<'_>) -> Bounds {
     let time = scenario.bounds.time.map(|time| Span::from_us(time.micros()));
     let (steps, time) = match options.until {
         Until::Quiet => (None, time),
@@ -418,20 +506,19 @@ fn bounds(built: &ClusterSetup, scenario: &Scenario, options: &Options, after_vi
     let of_scenario = scenario.bounds.steps.and_then(|steps| usize::try_from(steps).ok());
     let steps = steps.or(of_scenario);
     Bounds {
-        steps: steps.unwrap_or_else(|| {
-            if scenario.meanwhile.is_empty() {
-                steps_max(built)
-            } else {
-                3 * steps_max(built)
-            }
+        steps: steps.unwrap_or_else(|| match scenario.load {
+            Some(_) => manner.unkept_steps.saturating_add(STEPS_OF_LOAD_MAX),
+            None if scenario.meanwhile.is_empty() => steps_max(built),
+            None => 3 * steps_max(built),
         }),
         ends_as: match steps {
             Some(_) => Ended::Bound,
             None => Ended::TooLong,
         },
         time,
-        after_violation,
-        power_loss: PowerLoss::Random,
+        after_violation: manner.after_violation,
+        power_loss: manner.power_loss,
+        unkept_steps: manner.unkept_steps,
     }
 }
 

@@ -1,19 +1,15 @@
 //! The commands of operators and clients in a script, and the lines of their output.
 
 use models::terms::Code;
-use sim_formats::build::{MIN_ISR, alteration};
 use sim_formats::scenario::config_value::ConfigValue;
 use sim_formats::scenario::event::Event;
 use sim_tools::command::Command;
-use sim_tools::tools::configs::Entity;
 use sim_tools::tools::output::ToolOutput;
 use sim_tools::tools::topics::{Failure, TopicRefusal, change};
 
 use super::Player;
-use crate::context::Context;
-use crate::driver::Driver;
 use crate::execution::{Executed, NoOutput, NotModelled, Origin};
-use crate::operator::{OperatorContext, given_min_isr};
+use crate::operator::OperatorContext;
 use crate::state::controlled;
 
 impl Player<'_, '_> {
@@ -78,38 +74,27 @@ impl Player<'_, '_> {
     /// Changes one setting of a topic. Unlike `kafka-configs`, it always gives the controller an order, and waits for the response.
     pub(super) fn alter_topic(&mut self, topic: &str, key: &str, value: &ConfigValue) {
         let index = self.built.topic(topic);
-        let current = index.and_then(|index| controlled(self.cluster.world()).topic(index).copied());
-        let Some((index, current)) = index.zip(current) else {
+        if index
+            .and_then(|index| controlled(self.cluster.world()).topic(index))
+            .is_none()
+        {
             return;
-        };
+        }
         let sentence = format!("alter {topic}: {key}={value}");
         let set = [(key.to_owned(), value.to_string())];
         if let Some(message) = self.cluster.cluster_settings().configs().wrong_value(&set) {
             self.add_event_line(sentence);
             return self.add_line(format!("refused: {message}"));
         }
-        let configs = self.cluster.cluster_settings().configs();
-        let given = given_min_isr(configs, &Entity::Topic(topic.to_owned()));
-        // Kafka writes no record for a value that the topic itself has already, so the ELR stays.
-        let command = if key == MIN_ISR && given == Some(value.to_string()) {
-            models::message::Command::AlterTopic(index, current)
-        } else {
-            alteration(index, current, key, value)
-        };
 
         let mut answer = None;
         self.announce(sentence, |cluster| {
-            answer = cluster.request_controller(command);
+            answer = cluster.change_topic_setting(topic, key, value);
             true
         });
         let topic = topic.to_owned();
         let result = match answer {
-            Some(Ok(())) => {
-                self.cluster.log_manager().update_files_of(Some(&topic));
-                // The scenario was validated: the topic and its setting exist.
-                let _ = self.cluster.configs_mut().alter(&Entity::Topic(topic), &set, &[], "");
-                return self.cluster.log_manager().schedule_tasks();
-            }
+            Some(Ok(())) => return,
             Some(Err(Code::UnknownTopicOrPartition)) => {
                 let refused = Failure::Refused(TopicRefusal::DoesNotExist { topic });
                 Ok(ToolOutput::success(

@@ -1,6 +1,7 @@
 //! A script as a source of runs for [`checker::sample`], and as an experiment for [`checker::shrink`].
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use checker::explore::{Found, RunOutcome, SamplerKind, SeedRunner, Source};
 use checker::sample::strategy::{Planned, plan_in_time};
@@ -8,34 +9,33 @@ use checker::shrink::{Experiment, Shrunk, shrink};
 use checker::watch::Violation;
 use models::config::{Config, TimeModel};
 use models::terms::faults::Fault;
-use sim_core::{Purpose, Span, Stream};
-use sim_formats::build::{Refusal, build, names};
+use sim_core::Span;
+use sim_formats::build::{ClusterSetup, Refusal, build, names};
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::load::check;
 use sim_formats::scenario::schema::{Expectation, Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::time_span::TimeSpan;
 
-use super::offers::{Offered, drawn_kinds, offers, timed, undoes, unsupported};
-use super::{Options, Played, Until, play_and};
-use crate::journal::{AfterViolation, EarlyAck};
+use super::{Manner, Options, Played, Player, Until, play, play_and, played};
+use crate::journal::{AfterViolation, Ended, IsStopped};
 use crate::losses::gone;
-
-/// Far less than any timeout, and long enough for a controlled shutdown to move the leadership.
-const FETCH_DELAY: Span = Span::from_ms(100);
+use crate::random_faults::{FaultDriver, FaultKind, Injected, Menu, aimed_round, timed, undoes};
 
 /// A scenario with a script and a fault budget. Each seed plays it with other faults in `meanwhile`.
+///
+/// With an even seed, they come at random times. With an odd one, they wait for dangerous moments, as those of a long run do.
 pub struct Script<'s> {
     scenario: &'s Scenario,
+    built: ClusterSetup,
     sampler: SamplerKind,
-    offers: Vec<(u8, Vec<Offered>)>,
+    menu: Arc<Menu>,
     /// The length of the play without random faults.
     lasts: Span,
     first_seed: u64,
     /// Whether the first seed has a violation without random faults.
     fails_alone: bool,
-    /// The early acknowledgements of the first seed without random faults.
-    early_acks: Vec<EarlyAck>,
+    is_stopped: IsStopped<'s>,
 }
 
 impl<'s> Script<'s> {
@@ -44,103 +44,152 @@ impl<'s> Script<'s> {
     /// # Errors
     /// If the scenario cannot be simulated with the faults of its budget.
     pub fn new(scenario: &'s Scenario, sampler: SamplerKind, first_seed: u64) -> Result<Self, Refusal> {
-        if let Some(kind) = unsupported(scenario) {
+        Self::until(&|| false, scenario, sampler, first_seed)
+    }
+
+    /// Like [`Self::new`], but the runs of its seeds end as soon as `is_stopped` returns true.
+    ///
+    /// # Errors
+    /// As [`Self::new`].
+    pub fn until(
+        is_stopped: IsStopped<'s>,
+        scenario: &'s Scenario,
+        sampler: SamplerKind,
+        first_seed: u64,
+    ) -> Result<Self, Refusal> {
+        // A script cannot count timeouts, or run each of its commands at most once.
+        let is_unsupported = |fault: &Fault| {
+            [Fault::Expiry, Fault::Admin].contains(fault) || FaultKind::OfCluster(*fault).choices(scenario).is_none()
+        };
+        if let Some(kind) = scenario.faults.listed().map(|(kind, _)| kind).find(is_unsupported) {
             let message = format!("a script cannot have random faults of the kind `{kind}`");
             let problem = Diagnostic::error(Kind::Scenario, message).about(format!("faults.{kind}"));
             let help = "remove the fault, or remove the script for a search without a clock";
             return Err(Box::new(problem.help(help.to_owned())));
         }
-        let (offers, mut whole) = (offers(scenario), scenario.clone());
-        let allowed = offers.iter().filter(|(budget, _)| *budget > 0);
+
+        let (menu, mut whole) = (Menu::of_script(scenario), scenario.clone());
+        let allowed = menu.kinds.iter().filter(|(kind, _)| budget_of(scenario, *kind) > 0);
         whole.meanwhile.extend(allowed.flat_map(|(_, faults)| faults.concat()));
         build(&whole, Some(TimeModel::Clock))?;
-        let alone = play_to_violation(scenario, first_seed)?;
+
+        let options = Options {
+            seed: first_seed,
+            ..Options::default()
+        };
+        let alone = played(Manner::only_checking(is_stopped), scenario, &options, None)?;
         Ok(Self {
             scenario,
+            built: alone.built,
             sampler,
-            offers,
+            menu: Arc::new(menu),
             lasts: alone.time,
             first_seed,
             fails_alone: alone.violation.is_some(),
-            early_acks: alone.early_acks,
+            is_stopped,
         })
     }
 
     /// Returns the events of the random faults of a seed, in the order of their times.
     pub fn faults(&self, seed: u64) -> Vec<Event> {
-        self.events_of(&self.plan(seed))
+        Injected::events(&self.injected(seed, &|| false))
     }
 
-    fn events_of(&self, plan: &[Planned]) -> Vec<Event> {
-        let events = plan
-            .iter()
-            .flat_map(|one| timed(&self.offers[one.kind].1[one.fault], one));
-        let mut events: Vec<Event> = events.collect();
-        events.sort_by_key(Event::at);
-        events
+    fn injected(&self, seed: u64, is_stopped: IsStopped<'_>) -> Vec<Injected> {
+        let plan = self.plan(seed);
+        if seed.is_multiple_of(2) || plan.is_empty() {
+            let at_its_time = |planned: &Planned| {
+                let (kind, offers) = &self.menu.kinds[planned.kind];
+                let events = timed(&offers[planned.fault], planned.begin, planned.end);
+                Injected {
+                    kind: Some(*kind),
+                    events,
+                }
+            };
+            return plan.iter().map(at_its_time).collect();
+        }
+
+        let options = Options {
+            seed,
+            ..Options::default()
+        };
+        let mut player = Player::of(
+            &self.built,
+            self.scenario,
+            Manner::only_checking(is_stopped),
+            &options,
+            None,
+        );
+        let rounds = [aimed_round(&self.menu, plan, self.lasts, seed)].into();
+        let driver = FaultDriver::new(self.menu.clone(), None, rounds, player.cluster.guide().begin());
+        player.cluster.add_random_faults(driver);
+        player.play();
+        player.driver().take_injected().0
     }
 
     fn plan(&self, seed: u64) -> Vec<Planned> {
         if self.fails_alone && seed == self.first_seed {
             return Vec::new();
         }
-        let kinds: Vec<(u8, usize)> = self.offers.iter().map(|(budget, all)| (*budget, all.len())).collect();
+        let kinds = self.menu.kinds.iter();
+        let kinds: Vec<(u8, usize)> = kinds
+            .map(|(kind, all)| (budget_of(self.scenario, *kind), all.len()))
+            .collect();
         plan_in_time(self.sampler, &kinds, self.lasts, seed)
     }
 
-    /// Returns the kinds of the budget that none of these seeds injects.
+    /// Returns the kinds of the budget that none of these seeds plans.
     pub fn unused_faults(&self, seeds: impl Iterator<Item = u64>) -> Vec<Fault> {
-        let used: BTreeSet<usize> = seeds.flat_map(|seed| self.plan(seed)).map(|one| one.kind).collect();
-        let kinds = drawn_kinds(self.scenario).map(|(kind, _)| kind).enumerate();
-        let unused = kinds.filter(|(place, kind)| self.scenario.faults.number(*kind) > 0 && !used.contains(place));
-        unused.map(|(_, kind)| kind).collect()
+        let planned = seeds.flat_map(|seed| self.plan(seed));
+        let used: BTreeSet<FaultKind> = planned.map(|planned| self.menu.kinds[planned.kind].0).collect();
+        let listed = self.scenario.faults.listed().map(|(fault, _)| fault);
+        listed
+            .filter(|fault| !used.contains(&FaultKind::OfCluster(*fault)))
+            .collect()
     }
 
     /// Plays the script with the faults of a seed, up to its first violation.
     pub fn play(&self, seed: u64) -> Played {
-        self.play_with(self.faults(seed), seed)
+        self.play_until(seed, &|| false)
     }
 
-    /// Plays the script with the faults of a seed, but moves them so that the first one hits a leader right after an early
-    /// acknowledgement, while the record is still on its way to the followers. Returns `None` if the script has no such moment.
-    pub fn play_with_fault_after_ack(&self, seed: u64) -> Option<Played> {
-        let ack = Stream::new(seed, Purpose::Schedule).pick(&self.early_acks)?;
-        let mut plan = self.plan(seed);
-        let first = plan.iter_mut().min_by_key(|planned| planned.begin)?;
-
-        let stops_leader = |events: &Offered| matches!(events[0], Event::Stop { broker, .. } if broker == ack.leader);
-        if let Some(fault) = self.offers[first.kind].1.iter().position(stops_leader) {
-            first.fault = fault;
-        }
-
-        let first_begin = first.begin.as_us();
-        let moved = |time: Span| Span::from_us(time.as_us() - first_begin + ack.time.as_us() + 1);
-        for planned in &mut plan {
-            (planned.begin, planned.end) = (moved(planned.begin), moved(planned.end));
-        }
-
-        let mut events = self.events_of(&plan);
-        events.extend(slow_replication(ack));
-        events.sort_by_key(Event::at);
-        // With another seed, a producer may choose other partitions.
-        Some(self.play_with(events, self.first_seed))
-    }
-
-    fn play_with(&self, faults: Vec<Event>, seed: u64) -> Played {
+    fn play_until(&self, seed: u64, is_stopped: IsStopped<'_>) -> Played {
         let mut scenario = self.scenario.clone();
-        scenario.meanwhile.extend(faults);
-        let played = play_to_violation(&scenario, seed).map_err(|why| why.to_string());
-        played.expect("the scenario was built with all its faults")
+        scenario
+            .meanwhile
+            .extend(Injected::events(&self.injected(seed, is_stopped)));
+        let manner = Manner {
+            after_violation: AfterViolation::Stop,
+            is_stopped: Some(is_stopped),
+            ..Manner::default()
+        };
+        let played = played(
+            manner,
+            &scenario,
+            &Options {
+                seed,
+                ..Options::default()
+            },
+            None,
+        );
+        played
+            .map_err(|why| why.to_string())
+            .expect("the scenario was built with all its faults")
     }
 
     fn run(&self, seed: u64) -> RunOutcome {
-        let played = self.play(seed);
+        let played = self.play_until(seed, self.is_stopped);
         let repeated = played.repeated.iter().map(|(_, count)| *count);
+        let has_ended = played.ended != Ended::Interrupted;
         RunOutcome {
             seed,
             events: played.decisions.len() as u64,
-            lost: played.lost_without_violation() as u64,
-            repeated: repeated.max().unwrap_or(0),
+            lost: if has_ended {
+                played.lost_without_violation() as u64
+            } else {
+                0
+            },
+            repeated: if has_ended { repeated.max().unwrap_or(0) } else { 0 },
             is_restless: played.ended.is_undecided(),
             reached: played.reached,
             reads: played.built.config.reads.bits(),
@@ -153,19 +202,9 @@ impl<'s> Script<'s> {
     }
 }
 
-/// Returns the events that slow down the links from a leader to its followers around an acknowledgement. All links of a play are equally
-/// fast, so the followers would otherwise have each record before the producer has its response.
-fn slow_replication(ack: &EarlyAck) -> impl Iterator<Item = Event> {
-    let time = |span: Span| TimeSpan::from_micros(span.as_us());
-    let begin = Span::from_us(ack.time.as_us().saturating_sub(FETCH_DELAY.as_us()));
-    let changes = [(begin, FETCH_DELAY), (ack.time + FETCH_DELAY, Span::ZERO)];
-    changes.into_iter().flat_map(move |(at, by)| {
-        ack.followers.iter().map(move |follower| Event::SlowLink {
-            between: (ack.leader, *follower),
-            by: time(by),
-            at: Some(time(at)),
-        })
-    })
+fn budget_of(scenario: &Scenario, kind: FaultKind) -> u8 {
+    let found = FaultKind::budget(&scenario.faults).find(|(other, _)| *other == kind);
+    found.map_or(0, |(_, number)| number)
 }
 
 impl Played {
@@ -243,6 +282,17 @@ impl FailingPlay {
     pub fn play(&self) -> Played {
         let played = play_to_violation(&self.scenario, self.seed).map_err(|why| why.to_string());
         played.expect("it was played before")
+    }
+
+    /// Plays it to its end, which decides whether a record is lost.
+    pub fn play_to_end(&self) -> Played {
+        let options = Options {
+            seed: self.seed,
+            ..Options::default()
+        };
+        play(&self.scenario, &options, None)
+            .map_err(|why| why.to_string())
+            .expect("it was played before")
     }
 
     /// Removes the events that the violation does not need, and rounds the times of the others. Prefers the seed 0.

@@ -30,6 +30,9 @@ use crate::{Cluster, processes};
 /// The maximum time to wait until a broker or a client is ready for an event.
 const PATIENCE: Span = Span::from_s(600);
 
+/// A busy cluster never settles. This is longer than the timeouts after which a fault has its effects.
+const SETTLE_UNDER_LOAD: Span = Span::from_s(60);
+
 impl<'c, 'w> Player<'c, 'w> {
     /// Executes an event of the script.
     pub(super) fn event(&mut self, event: &Event) {
@@ -44,7 +47,9 @@ impl<'c, 'w> Player<'c, 'w> {
             Event::Stop { broker, how, .. } => self.stop(*broker, *how),
             Event::Start { broker, disk, .. } => self.start(*broker, *disk),
             Event::Settle { label, .. } => {
-                if self.cluster.run(self.cluster.settled_by(), &Goal::Settled) {
+                if self.cluster.is_under_load() {
+                    self.cluster.wait(SETTLE_UNDER_LOAD);
+                } else if self.cluster.run(self.cluster.settled_by(), &Goal::Settled) {
                     self.cluster.check_clients(&mut self.client_violations);
                 }
                 if let Some(label) = label {
@@ -55,6 +60,10 @@ impl<'c, 'w> Player<'c, 'w> {
                 self.cluster.wait(span(*time));
             }
             Event::Label(label) => self.label(label),
+            Event::SlowMessages { broker, of, by, .. } => {
+                let sentence = self.cluster.slow_messages(*broker, *of, span(*by));
+                self.add_event_line(sentence);
+            }
             Event::AlterConfig { topic, key, value, .. } => self.alter_topic(topic, key, value),
             Event::Produce { .. } => self.produce(event),
             Event::Consume { .. } | Event::ChangeConsumer { .. } | Event::Transaction { .. } => {

@@ -5,9 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use models::Kafka;
 use models::state::slots::{Slot, lanes_between};
 use models::terms::Event;
+use models::terms::Lane;
 use models::terms::disks::DirectoryIndex;
 use models::terms::ids::Node;
 use sim_core::{Instant, Span, Timed};
+use sim_formats::scenario::event::Traffic;
 use sim_tools::ids::NodeId;
 
 /// The state of the hosts and the network around the processes of the model.
@@ -78,5 +80,30 @@ impl Processes {
             Slot::Life(id) if self.has_had_faults => Some(Event::AddBroker(id)),
             _ => None,
         }
+    }
+}
+
+/// Adds latency to one kind of messages of a broker, or of all. Returns the arrival of the last message in flight on each lane.
+pub(crate) fn slow_messages(
+    timed: &mut Timed<'_, Kafka>,
+    broker: Option<NodeId>,
+    traffic: Traffic,
+    by: Span,
+) -> Vec<Instant> {
+    let is_meant = |node: Node| matches!(node, Node::Broker(id) if broker.is_none_or(|broker| broker == id));
+    let is_slowed = |slot: &Slot| matches!(*slot, Slot::Queue(from, to, lane) if (is_meant(from) || is_meant(to)) && traffic_of(lane) == Some(traffic));
+    let lanes: Vec<Slot> = timed.world.slots().iter().copied().filter(is_slowed).collect();
+    lanes.iter().for_each(|lane| timed.slow_down(*lane, by));
+    lanes.iter().filter_map(|lane| timed.last_arrival(*lane)).collect()
+}
+
+fn traffic_of(lane: Lane) -> Option<Traffic> {
+    match lane {
+        Lane::Fetch(_) => Some(Traffic::Fetches),
+        Lane::Metadata | Lane::Channel | Lane::Ask | Lane::Answer => Some(Traffic::Metadata),
+        Lane::Alter(_) => Some(Traffic::IsrChanges),
+        Lane::Control | Lane::Session => Some(Traffic::Heartbeats),
+        Lane::Client => Some(Traffic::Requests),
+        Lane::Markers | Lane::Verification => None,
     }
 }

@@ -33,3 +33,4 @@ pub(crate) use programs::disk_space;
 
 pub use events::{ProcessState, events_of, link_end, slow_link_sentence};
 pub use faults::Processes;
+pub(crate) use faults::slow_messages;

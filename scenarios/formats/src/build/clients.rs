@@ -220,7 +220,7 @@ pub(super) fn enlist(
     let has_slots = is_hosted || pace == TimeModel::Free && scenario.clients.iter().any(Client::is_pipelined);
     let mut hosted = has_slots.then(|| Applications::new(scenario, placed)).transpose()?;
     let mut members = named(scenario, placed, pace, hosted.as_mut())?;
-    let first_scripted = 1 + members.iter().map(|member| workload(&member.config)).sum::<u32>();
+    let first_scripted = 1 + members.iter().map(|member| member.config.kind.records()).sum::<u32>();
     // A scenario declares the fresh client to give it retries or idempotence.
     let is_declared = members.iter().any(|member| member.config.name == FRESH);
     if let Some(partition) = first_fresh(scenario, placed).filter(|_| !is_declared) {
@@ -322,13 +322,6 @@ fn retries_default(pace: TimeModel) -> u8 {
     match pace {
         TimeModel::Clock => u8::MAX,
         TimeModel::Free => RETRIES_FREE,
-    }
-}
-
-fn workload(config: &ClientConfig) -> u32 {
-    match &config.kind {
-        ClientKind::Producer(producer) => producer.batches * u32::from(producer.batch_records),
-        ClientKind::Consumer(_) => 0,
     }
 }
 

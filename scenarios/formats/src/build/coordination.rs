@@ -43,7 +43,8 @@ pub fn is_hosted(scenario: &Scenario) -> bool {
 pub(super) fn with_internal_topics(scenario: &Scenario, pace: TimeModel) -> Result<Cow<'_, Scenario>, Refusal> {
     let mut whole = Cow::Borrowed(scenario);
     if pace == TimeModel::Clock || !is_hosted(scenario) {
-        let Some(at) = scenario.clients.iter().position(Client::needs_slots) else {
+        let needs_slots = |client: &Client| client.needs_slots() && !scenario.loads_with(client);
+        let Some(at) = scenario.clients.iter().position(needs_slots) else {
             return Ok(whole);
         };
         let sentence = format!("client `{}` runs only without a clock", scenario.clients[at].id());

@@ -22,6 +22,7 @@ mod topics;
 mod upgrade;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use checker::clients::ClientProperty;
 use checker::explore::{Found, Plan};
@@ -31,7 +32,7 @@ use checker::properties::shared::ledger;
 use checker::watch::{Violation, Watch};
 use models::config::{BrokerConfig, Config, TimeModel};
 use models::rules::Reads;
-use models::state::slots::Slot;
+use models::state::slots::{Slot, Value};
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Brokers, ControllerId, Offset, Partition, RecordId, TopicIndex};
 use models::world::settle::settled;
@@ -88,6 +89,8 @@ pub struct ClusterSetup {
     pub topic_settings: Vec<BTreeMap<String, String>>,
     /// The numbers of brokers and of clients that take part from the start. The others are room for later.
     pub first: (usize, usize),
+    /// The state at step 1, if that follows the earlier part of a long run.
+    resumed: Option<Arc<[Value]>>,
 }
 
 /// Builds the cluster of a scenario. Without a pace, the scenario chooses it. A scenario with a script has a clock.
@@ -201,6 +204,7 @@ fn without_room(scenario: &Scenario, pace: TimeModel) -> Result<ClusterSetup, Re
         roster,
         start: scenario.start,
         topic_settings: placed.settings,
+        resumed: scenario.resumed.clone(),
     })
 }
 
@@ -215,6 +219,11 @@ const FETCH_BATCHES: u8 = 8;
 impl ClusterSetup {
     /// Returns the world at step 1: settled, or with all processes down.
     pub fn initial(&self) -> World<'_> {
+        if let Some(values) = &self.resumed {
+            let mut world = World::new(&self.config);
+            world.set_values(values.to_vec());
+            return world;
+        }
         match (self.start, self.config.pace) {
             (Start::Settled, TimeModel::Free) => settled(&self.config),
             (Start::Settled, TimeModel::Clock) => self.timed(0).world,

@@ -6,7 +6,9 @@ use checker::clients::ClientProperty;
 use checker::explore::SAMPLERS;
 use checker::properties::applies::{self, Need, NotApplicable};
 use checker::properties::tiered::tiered_readable;
-use checker::properties::{Checked, Entry, Liveness, Losses, PROPERTIES, no_duplicate_idempotent, order_per_key};
+use checker::properties::{
+    Checked, Entry, Liveness, Losses, PROPERTIES, no_acked_loss, no_duplicate_idempotent, order_per_key,
+};
 use checker::witness;
 use models::Kafka;
 use models::config::TimeModel;
@@ -128,9 +130,7 @@ fn names_losses(scenario: &Scenario) -> bool {
         .properties
         .iter()
         .filter_map(|name| checker::properties::find(name));
-    named.any(|property| {
-        property.losses != Losses::NotCovered || property.about == checker::properties::no_acked_loss::ABOUT
-    })
+    named.any(|property| property.losses != Losses::NotCovered || property.about == no_acked_loss::ABOUT)
 }
 
 /// Whether Kafka promises this property to the clients of a scenario. Idempotence counts only where it applies, so that other scenarios do
@@ -145,6 +145,8 @@ fn is_checked_by_default(scenario: &Scenario, property: &Entry) -> bool {
         }
         Checked::IfNamed if name == no_duplicate_idempotent::ABOUT.name => applies(),
         Checked::IfNamed if name == order_per_key::ABOUT.name => applies() && !can_reorder(scenario),
+        // A load deletes old records, so their loss would not show at the end.
+        Checked::IfNamed if name == no_acked_loss::ABOUT.name => scenario.load.is_some() && applies(),
         Checked::IfNamed => false,
     }
 }
@@ -197,7 +199,13 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
     let zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
     let has_client = |is_one: fn(&Client) -> bool| scenario.clients.iter().any(is_one);
     match need {
-        Need::Writes | Need::Answers | Need::AcksAll | Need::Reads | Need::Consumer | Need::Followers
+        Need::Writes
+        | Need::Answers
+        | Need::AcksAll
+        | Need::Reads
+        | Need::Consumer
+        | Need::Reader
+        | Need::Followers
             if has_relay(scenario) =>
         {
             true
@@ -216,12 +224,13 @@ pub fn meets_need(scenario: &Scenario, pace: TimeModel, need: Need) -> bool {
             .any(|client| lacks_idempotence(scenario, client)),
         Need::Reads => scenario.clients.iter().any(reads),
         Need::Consumer => scenario.clients.iter().any(reads_records),
+        Need::Reader => scenario.clients.iter().any(reads_records) || scenario.has_time() && has_groups(scenario),
         Need::Followers | Need::Reassignment if !scenario.grown.is_empty() => true,
         Need::Followers => has_followers(scenario),
         Need::Reassignment => {
             let ordered = |event: &Event| matches!(event, Event::Reassign { .. });
             let possible = |command: &AdminCommand| matches!(command, AdminCommand::Reassign { .. });
-            scenario.script.iter().any(ordered) || scenario.faults.admin.iter().any(possible)
+            scenario.events().any(ordered) || scenario.faults.admin.iter().any(possible)
         }
         Need::Shutdown => scenario.has_clean_stop() || scenario.migration.is_some(),
         Need::Idempotent => has_client(Client::is_idempotent) || has_numbering(scenario),

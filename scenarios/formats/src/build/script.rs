@@ -8,8 +8,12 @@ use crate::scenario::schema::Scenario;
 
 /// Refuses events that would change nothing in the model though they do in a real cluster.
 pub(super) fn check(scenario: &Scenario) -> Result<(), Refusal> {
-    for (at, event) in scenario.script.iter().enumerate() {
-        let path = format!("script[{at}]");
+    let lists = [("script", &scenario.script), ("meanwhile", &scenario.meanwhile)];
+    let events = lists
+        .iter()
+        .flat_map(|(field, events)| (0..).zip(*events).map(move |(at, event)| (field, at, event)));
+    for (field, at, event) in events {
+        let path = format!("{field}[{at}]");
         match event {
             Event::SlowDisk { delay: Some(_), .. } => {
                 let sentence = "a disk that is only slower is not modelled yet: leave `delay` out, and it stands still";

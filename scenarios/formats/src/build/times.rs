@@ -7,11 +7,14 @@ use sim_text::input::path::Path;
 use sim_text::input::time_span::TimeSpan;
 
 use super::{Refusal, refuse};
-use crate::scenario::schema::{Client, Control, Scenario};
+use crate::scenario::schema::{Client, Control, Load, Scenario};
 use crate::scenario::settings::{Release, client_setting};
 
 /// A message takes this long where the script is played, in microseconds.
 const LATENCY_US: u32 = 500;
+
+/// The maximum of each part of a scenario's own latency, in microseconds.
+const LATENCY_US_MAX: u32 = 100_000;
 
 /// `zookeeper.session.timeout.ms` from 2.5 on.
 const ZK_SESSION: Span = Span::from_ms(18_000);
@@ -33,6 +36,7 @@ pub fn span(time: TimeSpan) -> Span {
 
 /// Refuses times with which a cluster cannot settle.
 pub(super) fn check(scenario: &Scenario, pace: TimeModel, times: &Times) -> Result<(), Refusal> {
+    check_latency_and_load(scenario)?;
     let ms = |span: Span| span.as_us() / 1_000;
     let (session, heartbeat) = (ms(times.session), ms(times.heartbeat));
     let has_zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
@@ -41,7 +45,7 @@ pub(super) fn check(scenario: &Scenario, pace: TimeModel, times: &Times) -> Resu
         return Err(refuse("control.session", sentence));
     }
     // Session requests pass all members of an ensemble.
-    let answer = Span::from_us(8 * u64::from(LATENCY_US));
+    let answer = latency(scenario).span_max() * 8;
     let has_ensemble = matches!(scenario.control, Control::ZooKeeper { protocol: Some(_), .. });
     if has_ensemble && pace == TimeModel::Clock && times.session < answer {
         let sentence = format!(
@@ -51,7 +55,7 @@ pub(super) fn check(scenario: &Scenario, pace: TimeModel, times: &Times) -> Resu
         let problem = refuse("control.session", sentence);
         return Err(Box::new(problem.help("make the session longer")));
     }
-    let round_trip = ms(Span::from_us(2 * u64::from(LATENCY_US)));
+    let round_trip = ms(latency(scenario).span_max() * 2);
     if !has_zookeeper && session <= heartbeat + round_trip {
         let sentence = format!("the cluster does not settle: `{SESSION}` is {session}, `{HEARTBEAT}` is {heartbeat}");
         let problem = refuse(path_of(scenario, &[SESSION, HEARTBEAT]), sentence);
@@ -75,6 +79,26 @@ pub(super) fn check(scenario: &Scenario, pace: TimeModel, times: &Times) -> Resu
         _ => path_of(scenario, &[HEARTBEAT, FETCH_WAIT, "zookeeper.session.timeout.ms"]),
     };
     Err(refuse(path, sentence))
+}
+
+fn check_latency_and_load(scenario: &Scenario) -> Result<(), Refusal> {
+    let Latency { base_us, jitter_us, .. } = latency(scenario);
+    if base_us == 0 || base_us.max(jitter_us) > LATENCY_US_MAX {
+        let problem = refuse(
+            "latency",
+            "`base` must be from 1 us to 100 ms, and `jitter` at most 100 ms",
+        );
+        return Err(Box::new(
+            problem.help("the event `SlowLink` makes a single link slower"),
+        ));
+    }
+    match &scenario.load {
+        Some(load) if !(1..=Load::RATE_MAX).contains(&load.rate) => Err(refuse(
+            "load.rate",
+            format!("the rate must be from 1 to {} records a second", Load::RATE_MAX),
+        )),
+        Some(_) | None => Ok(()),
+    }
 }
 
 /// The path of the first of these settings that the scenario has.
@@ -116,7 +140,7 @@ pub(super) fn of(scenario: &Scenario, pace: TimeModel) -> Times {
         remote_tasks: ms("remote.log.manager.task.interval.ms", own.remote_tasks),
         boot: own.boot,
         latency: match pace {
-            TimeModel::Clock => Latency::fixed(LATENCY_US),
+            TimeModel::Clock => latency(scenario),
             // A sampler with a clock wants messages to overtake each other now and then.
             TimeModel::Free => Latency {
                 base_us: 300,
@@ -127,6 +151,15 @@ pub(super) fn of(scenario: &Scenario, pace: TimeModel) -> Times {
         },
         producers: own.producers,
     }
+}
+
+/// Returns the latency of a timed run.
+fn latency(scenario: &Scenario) -> Latency {
+    let micros = |time: TimeSpan| u32::try_from(time.micros()).unwrap_or(u32::MAX);
+    scenario.latency.map_or(Latency::fixed(LATENCY_US), |given| Latency {
+        jitter_us: given.jitter.map_or(0, micros),
+        ..Latency::fixed(micros(given.base))
+    })
 }
 
 fn one_in_fifty() -> Ratio {

@@ -147,10 +147,9 @@ pub fn layout(scenario: &Scenario) -> Result<Vec<TopicView>, Refusal> {
 
 /// Returns true if the script has consumers in groups, or commands about them.
 pub(super) fn uses_groups(scenario: &Scenario) -> bool {
-    let has_group = scenario
-        .clients
-        .iter()
-        .any(|client| matches!(client, Client::Group { .. }));
+    let has_group = scenario.clients.iter().any(|client| {
+        matches!(client, Client::Group { .. }) || matches!(client, Client::Member { .. }) && scenario.loads_with(client)
+    });
     has_group
         || scenario.events().any(|event| match event {
             Event::Consume { .. } => true,
@@ -165,7 +164,9 @@ pub(super) fn uses_groups(scenario: &Scenario) -> bool {
 /// Returns true if the script has transactional producers.
 pub(super) fn uses_transactions(scenario: &Scenario) -> bool {
     let is_transactional = |event: &Event| matches!(event, Event::Transaction { .. });
-    scenario.script.iter().any(is_transactional)
+    let repeats_transactions =
+        |client: &Client| matches!(client, Client::Transactional { .. }) && scenario.loads_with(client);
+    scenario.script.iter().any(is_transactional) || scenario.clients.iter().any(repeats_transactions)
 }
 
 /// Returns the topic of the coordinators of transactions, or else of groups, in a cluster with so many brokers.

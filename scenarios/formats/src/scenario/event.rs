@@ -101,6 +101,19 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
+    /// Adds latency to one kind of messages, so that others overtake them. Example: `SlowMessages(broker: 1, of: Metadata, by: "2s")`.
+    SlowMessages {
+        /// The broker that sends or receives them. Default: all brokers.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        broker: Option<NodeId>,
+        /// The kind of messages.
+        of: Traffic,
+        /// Additional latency in each direction. `0s` removes it.
+        by: TimeSpan,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
     /// Waits until the state of the cluster no longer changes. Example: `Settle(label: "failed-over")`.
     Settle {
         /// Label for the moment after this event.
@@ -563,36 +576,54 @@ impl Event {
         self.time().copied().flatten()
     }
 
-    /// Returns the same command for the fault budget, if the budget can have this event.
-    pub(crate) fn admin_command(&self) -> Option<AdminCommand> {
-        macro_rules! same {
-            ($($kind:ident { $($field:ident),* })*) => {
-                match self {
-                    $(Event::$kind { $($field,)* .. } => Some(AdminCommand::$kind { $($field: $field.to_owned()),* }),)*
-                    _ => None,
-                }
-            };
-        }
-        same! {
-            Elect { topic, partition, kind }
-            AlterConfig { topic, key, value }
-            CreateTopic { topic }
-            Reassign { topic, to }
-            CancelReassignment { topic, partition }
-            AddPartitions { topic, partitions, assignment }
-            DeleteTopic { topic }
-            DeleteRecords { topic, partition, below }
-            AddController { controller }
-            RemoveController { controller }
-        }
-    }
-
     /// Sets the earliest virtual time. `Wait` and `Label` have none.
     pub fn set_at(&mut self, time: TimeSpan) {
         if let Some(at) = self.time_mut() {
             *at = Some(time);
         }
     }
+}
+
+/// Defines the conversions between the events and the commands of a fault budget that have the same name and these fields.
+macro_rules! same_commands {
+    ($($kind:ident { $($field:ident),* } $(+ { $($further:ident),* })?)*) => {
+        impl Event {
+            /// Returns the same command for the fault budget, if the budget can have this event.
+            pub fn admin_command(&self) -> Option<AdminCommand> {
+                match self {
+                    $(Event::$kind { $($field,)* .. } => Some(AdminCommand::$kind { $($field: $field.to_owned()),* }),)*
+                    _ => None,
+                }
+            }
+        }
+
+        impl AdminCommand {
+            /// Returns the same event, if a timed run has one for this command.
+            pub fn event(&self) -> Option<Event> {
+                match self {
+                    $(AdminCommand::$kind { $($field,)* } => Some(Event::$kind {
+                        $($field: $field.to_owned(),)*
+                        $($($further: Default::default(),)*)?
+                        at: None,
+                    }),)*
+                    _ => None,
+                }
+            }
+        }
+    };
+}
+
+same_commands! {
+    Elect { topic, partition, kind }
+    AlterConfig { topic, key, value }
+    CreateTopic { topic }
+    Reassign { topic, to } + { additional, throttle }
+    CancelReassignment { topic, partition }
+    AddPartitions { topic, partitions, assignment }
+    DeleteTopic { topic }
+    DeleteRecords { topic, partition, below }
+    AddController { controller }
+    RemoveController { controller }
 }
 
 /// Defines a method that returns the field `at` of an event.
@@ -610,6 +641,7 @@ macro_rules! time_of {
                     | Event::Heal { at, .. }
                     | Event::Reset { at, .. }
                     | Event::SlowLink { at, .. }
+                    | Event::SlowMessages { at, .. }
                     | Event::Settle { at, .. }
                     | Event::Elect { at, .. }
                     | Event::AlterConfig { at, .. }
@@ -666,6 +698,38 @@ pub enum StopKind {
     Kill,
     /// The host loses power. Unflushed data may be lost.
     PowerLoss,
+}
+
+/// The messages of a broker that share their connections.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum Traffic {
+    /// The fetches of followers, and their responses.
+    Fetches,
+    /// The metadata from the controller.
+    Metadata,
+    /// The requests of leaders to change an ISR, and their responses.
+    IsrChanges,
+    /// Registrations and heartbeats, or the session with ZooKeeper.
+    Heartbeats,
+    /// The requests of producers and of consumers without a group, and their responses.
+    Requests,
+}
+
+impl Traffic {
+    /// Returns the messages in words, such as `the fetches of broker 1`.
+    pub fn of(self, broker: Option<NodeId>) -> String {
+        let messages = match self {
+            Self::Fetches => "the fetches of",
+            Self::Metadata => "the metadata updates for",
+            Self::IsrChanges => "the ISR changes of",
+            Self::Heartbeats => "the heartbeats of",
+            Self::Requests => "the requests of clients to",
+        };
+        broker.map_or_else(
+            || format!("{messages} all brokers"),
+            |id| format!("{messages} broker {id}"),
+        )
+    }
 }
 
 /// The content of the disk of a starting broker.

@@ -78,6 +78,11 @@ pub const EVENTS: &[(&str, &str, &str)] = &[
         "Adds latency in each direction; \"0s\" removes it",
     ),
     (
+        "SlowMessages",
+        r#"SlowMessages(broker: 1, of: Metadata, by: "2s")"#,
+        "Adds latency to Fetches, Metadata, IsrChanges, Heartbeats or Requests",
+    ),
+    (
         "SlowDisk",
         r#"SlowDisk(broker: 1, lasts: "5s")"#,
         "The disk stalls for this time, or until the broker starts again",

@@ -131,6 +131,13 @@ impl Scenario {
         }
     }
 
+    /// Returns the number of replicas that must have a record of this topic before `acks=all` acknowledges it.
+    pub fn promised_copies(&self, topic: &Topic) -> u64 {
+        let minimum = self.topic_setting(topic, "min.insync.replicas");
+        let minimum = minimum.and_then(|value| value.to_string().parse().ok());
+        minimum.unwrap_or(1).min(self.replication_of(topic))
+    }
+
     /// Returns the value that the scenario gives a setting of this topic, or of all topics.
     pub(crate) fn topic_setting<'s>(&'s self, topic: &'s Topic, name: &str) -> Option<&'s ConfigValue> {
         topic.config.get(name).or_else(|| self.setting(name))
@@ -152,13 +159,13 @@ impl Scenario {
 
     /// Returns the operator commands of the script, then those of the fault budget.
     pub(crate) fn admin_commands(&self) -> impl Iterator<Item = AdminCommand> {
-        let of_script = self.script.iter().filter_map(Event::admin_command);
+        let of_script = self.events().filter_map(Event::admin_command);
         of_script.chain(self.faults.admin.iter().cloned())
     }
 
     /// Returns the topics that operator commands create.
     pub(crate) fn created_topics(&self) -> impl Iterator<Item = &Topic> {
-        let of_script = self.script.iter().filter_map(|event| match event {
+        let of_script = self.events().filter_map(|event| match event {
             Event::CreateTopic { topic, .. } => Some(topic),
             _ => None,
         });

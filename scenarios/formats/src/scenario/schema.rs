@@ -4,9 +4,12 @@
 //! and its position.
 
 mod clients;
+mod load;
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
+use models::state::slots::Value;
 use serde::{Deserialize, Serialize};
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::deployment::Instance;
@@ -31,6 +34,7 @@ use super::defaults::is_default;
 pub use super::faults::Faults;
 pub use super::topic::Topic;
 pub use clients::{Acks, Client, MemberStop, Reset, Source, TransactionEnd, Wants};
+pub use load::{Latency, Load};
 
 /// A scenario is a list of these fields in parentheses. Only `name`, `control` and `brokers` are required.
 ///
@@ -74,10 +78,16 @@ pub struct Scenario {
     /// The events that happen to the cluster, in this order. Example: `script: [Stop(broker: 1, how: Kill), Settle()]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub script: Vec<Event>,
-    /// Faults that happen at their time `at`, while the script goes on. Example:
+    /// Faults and commands of operators that happen at their time `at`, while the script goes on. Example:
     /// `meanwhile: [Stop(broker: 1, how: Kill, at: "20s")]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub meanwhile: Vec<Event>,
+    /// Lets the producers of a scenario with a script write at a steady rate. Example: `load: (rate: 30, lasts: "10min")`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub load: Option<Load>,
+    /// The time that a message takes in a timed run. Default: 0.5 ms. Example: `latency: (base: "1ms", jitter: "2ms")`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub latency: Option<Latency>,
     /// `sim` writes this field when it saves a run. It lists what commands added to the cluster, so that the trace replays. Example:
     /// `grown: [Topic((name: "later")), Broker(2)]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -184,12 +194,20 @@ pub struct Scenario {
     /// The run that a search continues. It comes from a steps file.
     #[serde(skip)]
     pub prelude: Option<Box<Prelude>>,
+    /// The state in which a trace begins that has only the end of a long run.
+    #[serde(skip)]
+    pub resumed: Option<Arc<[Value]>>,
 }
 
 impl Scenario {
     /// Returns all events: those of the script, then those that happen meanwhile.
     pub fn events(&self) -> impl Iterator<Item = &Event> {
         self.script.iter().chain(&self.meanwhile)
+    }
+
+    /// Returns true if the scenario has a `load`, and a timed run can do the work of this client in it.
+    pub fn loads_with(&self, client: &Client) -> bool {
+        self.load.is_some() && !client.needs_search()
     }
 
     /// Returns true if the scenario has a script, or asks for a clock.

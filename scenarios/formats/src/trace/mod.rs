@@ -26,7 +26,8 @@
 //! In the header, `format` must be 1. `build` and `rules_revision` identify the version that recorded the trace, and
 //! `preset`, `seed` and `clock` say how it ran. `violated` is the claim, and a trace without it claims that nothing is
 //! violated. The other optional fields are `labels` (each with the step that it follows), `parent` (the trace that was
-//! shrunk or branched) and `why`. Unknown fields are preserved.
+//! shrunk or branched) and `why`. A trace with `after_steps` has only the end of a long run: a reader first runs the
+//! scenario with its seed for so many steps. Unknown fields are preserved.
 
 mod divergence;
 mod reach;
@@ -89,6 +90,8 @@ pub struct Header {
     pub why: Option<String>,
     /// The claim of the trace. `None` claims that nothing is violated.
     pub violated: Option<Violated>,
+    /// The number of steps of a long run that come before those of the trace. A reader runs the scenario that far.
+    pub after_steps: usize,
     /// Labels, each with the step after which it stands.
     pub labels: BTreeMap<String, usize>,
     /// Fields that are unknown to this build, kept as they are.
@@ -204,6 +207,7 @@ impl TraceFile {
             parent: None,
             why: None,
             violated,
+            after_steps: 0,
             labels: BTreeMap::new(),
             unknown: BTreeMap::new(),
         };

@@ -5,7 +5,7 @@
 //! and topic ids in fetches, proposals and facts. It also omits the epoch of a read or of a proposal's response, and
 //! the epoch and ISR size of a commit.
 
-use checker::watch::{Violation, Watch};
+use checker::watch::{Checked, Violation, Watch};
 use models::config::roster::Roster;
 use models::config::{Config, TimeModel};
 use models::message::Command;
@@ -26,6 +26,8 @@ pub struct Replay<'t> {
     world: World<'t>,
     scratch: Scratch<Kafka>,
     watch: Watch,
+    /// `None` from the first violation on, because a property that fails is then reported at each step that touches its slots.
+    checked: Option<Checked>,
     done: usize,
     /// The first step without a digest that delivered another message than recorded.
     reworded: Option<(usize, String)>,
@@ -84,6 +86,7 @@ impl<'t> Replay<'t> {
             world,
             scratch,
             watch,
+            checked: Some(Checked::default()),
             done: 0,
             reworded: None,
             details: None,
@@ -121,7 +124,15 @@ impl<'t> Replay<'t> {
             self.compare_details(recorded, &what);
         }
 
-        let violation = self.watch.after(&self.world, &self.scratch);
+        let violation = match &mut self.checked {
+            Some(checked) => self
+                .watch
+                .all_new(&self.world, &self.scratch, checked)
+                .into_iter()
+                .next(),
+            None => self.watch.after(&self.world, &self.scratch),
+        };
+        self.checked.take_if(|_| violation.is_some());
         Ok(Some(Stepped {
             number,
             recorded,

@@ -32,6 +32,9 @@ impl TraceFile {
         if let Some(violated) = &header.violated {
             field("violated", ron(violated));
         }
+        if header.after_steps > 0 {
+            field("after_steps", ron(&header.after_steps));
+        }
         if !header.labels.is_empty() {
             field("labels", ron(&header.labels));
         }

@@ -354,8 +354,12 @@ impl Explored {
         }
         let mut missing = required_witnesses(&search.question.scenario, search.built);
         missing.retain(|name| !self.exercise().reached.has(name));
-        let is_explored = search.question.sampling.strategy != Strategy::SingleRuns;
-        (is_explored && !missing.is_empty()).then(|| {
+        // A few single runs may miss a goal by chance, but a script decides what its runs reach.
+        let scenario = &search.question.scenario;
+        if search.question.sampling.strategy == Strategy::SingleRuns {
+            missing.retain(|name| !scenario.script.is_empty() && scenario.witnesses.contains(name));
+        }
+        (!missing.is_empty()).then(|| {
             if missing == [RECORD_ACKED] {
                 return "no run has a record acknowledged with acks=all, so none can be lost (record-acked)".to_owned();
             }

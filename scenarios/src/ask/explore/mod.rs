@@ -19,6 +19,7 @@ use super::search::{Findings, Search};
 use super::{Question, by_kind, release};
 use crate::diagnosis::answer::{Exit, Extent};
 pub use explored::{Coverage, Explored, FirstViolation, NotablePlays, Play, ViolatingRun};
+pub(super) use plays::unjudged_records;
 pub use seeds::STEPS_MAX;
 pub use small_world::SmallWorldSearch;
 

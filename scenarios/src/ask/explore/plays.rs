@@ -13,14 +13,10 @@ use crate::diagnosis::answer::{Answer, Doubt, Extent, timed};
 use crate::diagnosis::gaps::{Gap, never_happening};
 use crate::diagnosis::witnesses::RECORD_ACKED;
 
-/// The plays whose first fault follows an early acknowledgement. If that fault stops the leader, the record is lost.
-const PLAYS_WITH_FAULT_AFTER_ACK: u64 = 32;
-
 pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {
     let (question, plan) = (search.question, seeds::plan(search));
-    let script = Script::new(&question.scenario, plan.sampler, question.first_seed)?;
-    // These plays come first, because the seeds would use up a time limit.
-    let after_ack = damage_after_ack(search, &script);
+    let is_stopped = || search.host.stop().is_some();
+    let script = Script::until(&is_stopped, &question.scenario, plan.sampler, question.first_seed)?;
     let part = match question.sampling.saved_runs.clone() {
         Some(runs) => Part::joined_from(&plan, &script, runs),
         None => seeds::sample(search, &plan, &script),
@@ -32,16 +28,6 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
         .as_ref()
         .map(|(seed, _)| with_needed_faults(search, &script.play(*seed)));
     explored.notable = notable(search, &script, explored.counted_runs());
-    if let Some(played) = after_ack
-        && explored.first.is_none()
-        && explored.notable.lost.is_none()
-    {
-        if played.violation.is_some() {
-            explored.first = Some(with_needed_faults(search, &played));
-        } else {
-            explored.notable.lost = Some(with_play_until_loss(played));
-        }
-    }
 
     let mut outcomes = match explored.first.as_ref().map(|first| &first.run) {
         Some(ViolatingRun::Play(play)) => play.outcomes.clone(),
@@ -58,8 +44,7 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
         answer.gaps.extend(unused.iter().copied().map(Gap::Fault));
         if let Some(why) = never_happening(unused) {
             answer.extent = Extent::Inconclusive(Doubt::Incomplete, why);
-        } else if has_unjudged_records(&question.scenario) {
-            let why = "runs with a script do not judge the records of a producer with acks=0. Remove the script to search for their loss";
+        } else if let Some(why) = unjudged_records(&question.scenario) {
             answer.extent = Extent::Inconclusive(Doubt::Incomplete, why.to_owned());
         }
     }
@@ -69,22 +54,13 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
     Ok(search.findings(answer, explored))
 }
 
-/// Whether the question includes records that are never acknowledged. Only a search without a clock notices their loss.
-fn has_unjudged_records(scenario: &Scenario) -> bool {
+/// Returns why a timed run has no all-clear for records that are never acknowledged, if the question includes some.
+pub(in crate::ask) fn unjudged_records(scenario: &Scenario) -> Option<&'static str> {
     let mut producers = scenario.clients.iter().filter_map(Client::writes);
-    scenario.properties.is_empty() && producers.any(|(acks, _)| acks == Acks::None)
-}
-
-/// Returns the first play that loses a record or violates a property if a fault follows an early acknowledgement. Of several parts of a
-/// search, only the first one tries that.
-fn damage_after_ack(search: &Search<'_>, script: &Script<'_>) -> Option<Played> {
-    if search.question.sampling.shard.0 != 0 {
-        return None;
-    }
-    (0..PLAYS_WITH_FAULT_AFTER_ACK)
-        .take_while(|_| search.host.stop().is_none())
-        .filter_map(|place| script.play_with_fault_after_ack(search.question.seed_at(place)))
-        .find(|played| played.violation.is_some() || played.lost_without_violation() > 0)
+    let has_some = scenario.properties.is_empty() && producers.any(|(acks, _)| acks == Acks::None);
+    has_some.then_some(
+        "timed runs do not judge the records of a producer with acks=0. Search without a script and without --for",
+    )
 }
 
 /// Removes the faults that the violation of a play does not need.
@@ -98,6 +74,8 @@ fn with_needed_faults(search: &Search<'_>, whole: &Played) -> FirstViolation {
         failing = shrunk.found;
     }
     let played = failing.play();
+    // A violation ends the trace, but only the end of the play shows whether it costs a record.
+    let outcomes = Play::of(failing.play_to_end()).outcomes;
     FirstViolation {
         seed: Some(seed),
         property: failing.violation.property,
@@ -106,7 +84,7 @@ fn with_needed_faults(search: &Search<'_>, whole: &Played) -> FirstViolation {
         steps_before: whole.decisions.len(),
         steps: played.decisions.len(),
         minimal,
-        run: ViolatingRun::Play(Box::new(Play::of(played))),
+        run: ViolatingRun::Play(Box::new(Play { played, outcomes })),
     }
 }
 

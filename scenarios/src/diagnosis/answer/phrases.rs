@@ -50,6 +50,11 @@ fn noun(fault: Fault, number: u8) -> &'static str {
     if number == 1 { one } else { several }
 }
 
+/// Returns a number of faults of one kind: `52,000 crashes`.
+pub(crate) fn counted_faults(fault: Fault, number: u64) -> String {
+    sim_core::words::counted_as(number, noun(fault, 1), noun(fault, 2))
+}
+
 /// Whether a word of `--faults` is what an answer calls this fault, with hyphens: `power-loss` or `crashes`.
 pub fn is_name_of(fault: Fault, word: &str) -> bool {
     [1, 2]

@@ -164,8 +164,9 @@ messages! {
     DIRECTORY_UNKNOWN "directory-unknown" "{event} names log directory {number}, but each broker has {count}";
     HELP_DIRECTORIES "help-directories" "directories count from 1, and the setting `\"log.dirs\": \"/d1,/d2\"` gives each broker two";
     MEANWHILE_ALONE "meanwhile-alone" "`meanwhile` needs a script, and this scenario has none";
+    FIELD_WITHOUT_SCRIPT "field-without-script" "`{field}` needs a script, and this scenario has none";
     MEANWHILE_EVENT "meanwhile-event" "{event} cannot happen while the script goes on";
-    HELP_MEANWHILE "help-meanwhile" "`meanwhile` has faults of processes, links, disks and consumers; write others into `script`";
+    HELP_MEANWHILE "help-meanwhile" "`meanwhile` has faults, and the commands that change the cluster; write others into `script`";
     MEANWHILE_TIME "meanwhile-time" "{event} needs a time";
     HELP_MEANWHILE_TIME "help-meanwhile-time" "write `at: \"20s\"`, counted from the beginning";
     HELP_CLIENT_WITH_TIME "help-client-with-time" "a script has the clients `Producer`, `Idempotent` and `Group`, and the events `Consume` and `Transaction`";

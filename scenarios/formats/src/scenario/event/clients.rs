@@ -98,6 +98,29 @@ fn predicate(does: &Transacting) -> String {
 impl Client {
     /// Returns an event for each member of a group that starts it. Other clients have no members.
     pub fn members(&self) -> Vec<Event> {
+        if let Client::Member {
+            id,
+            group,
+            topic,
+            protocol,
+            assignor,
+            reset,
+            isolation,
+            ..
+        } = self
+        {
+            return vec![Event::Consume {
+                consumer: id.clone(),
+                group: group.clone(),
+                topics: vec![topic.clone()],
+                assignor: assignor.clone(),
+                protocol: *protocol,
+                reset: *reset,
+                isolation: *isolation,
+                session: None,
+                at: None,
+            }];
+        }
         let Client::Group {
             id,
             topic,

@@ -20,7 +20,7 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
             findings.push(error(path.child("id"), say::CLIENT_TWICE.with(&[("id", &client.id())])));
         }
         check_client(judge, client, &path, findings);
-        if client.needs_slots() && judge.scenario.has_time() {
+        if client.needs_slots() && judge.scenario.has_time() && !judge.scenario.loads_with(client) {
             let message = say::CLIENT_WITH_TIME.with(&[("id", &client.id())]);
             findings.push(error(path.clone(), message).help(&say::HELP_CLIENT_WITH_TIME));
         }

@@ -25,6 +25,17 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
         if !scenario.meanwhile.is_empty() {
             findings.push(error(Path::field("meanwhile"), &say::MEANWHILE_ALONE));
         }
+        for (field, is_given) in [
+            ("load", scenario.load.is_some()),
+            ("latency", scenario.latency.is_some() && !scenario.has_time()),
+        ] {
+            if is_given {
+                findings.push(error(
+                    Path::field(field),
+                    say::FIELD_WITHOUT_SCRIPT.with(&[("field", &field)]),
+                ));
+            }
+        }
         let faults = &scenario.faults;
         for (kind, number) in [
             ("consumer_kill", faults.consumer_kill),
@@ -38,10 +49,10 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
     }
 }
 
-/// Returns true if an event needs no operator and no response.
+/// Returns true if the script need not wait for an event.
 fn is_possible(event: &Event) -> bool {
     match event {
-        Event::Consume { .. } | Event::ChangeConsumer { .. } => true,
+        Event::Consume { .. } | Event::ChangeConsumer { .. } | Event::SlowMessages { .. } => true,
         Event::Start {
             disk: Disk::OtherCluster,
             ..
@@ -50,6 +61,6 @@ fn is_possible(event: &Event) -> bool {
         | Event::StopZooKeeper { .. }
         | Event::StartZooKeeper { .. }
         | Event::Snapshot { .. } => false,
-        _ => !event.faults().is_empty(),
+        _ => !event.faults().is_empty() || event.admin_command().is_some(),
     }
 }

@@ -68,7 +68,11 @@ pub(super) fn check(judge: &Judge<'_>, event: &Event, path: &Path, findings: &mu
 
 /// Returns the names of all consumers that the scenario starts.
 fn names(scenario: &Scenario) -> BTreeSet<String> {
-    let members = scenario.clients.iter().flat_map(Client::members);
+    let members = scenario
+        .clients
+        .iter()
+        .filter(|client| !client.needs_slots() || scenario.loads_with(client))
+        .flat_map(Client::members);
     let started = members
         .chain(scenario.events().cloned())
         .filter_map(|event| match event {

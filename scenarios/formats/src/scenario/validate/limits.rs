@@ -24,6 +24,10 @@ use sim_tools::command::tools::clients::RECORDS_MAX;
 /// Maximum events of a script.
 pub const EVENTS_MAX: u64 = 10_000;
 
+/// Maximum records, and maximum events in `meanwhile`, of a scenario with a `load`.
+const RECORDS_OF_LOAD_MAX: u64 = 2_000_000_000;
+const EVENTS_OF_LOAD_MAX: u64 = 1_000_000;
+
 /// Maximum elements of each other list or map.
 pub const ELEMENTS_MAX: u64 = 256;
 
@@ -49,20 +53,24 @@ pub(super) fn check(scenario: &Scenario) -> Vec<Finding> {
         partitions(&|topic| scenario.partitions_of(topic).min(PARTITIONS_MAX))
     };
     let config = topics().map(|topic| topic.config.len() as u64).max().unwrap_or(0);
+    let (records_max, meanwhile_max) = match scenario.load {
+        Some(_) => (RECORDS_OF_LOAD_MAX, EVENTS_OF_LOAD_MAX),
+        None => (RECORDS_MAX, EVENTS_MAX),
+    };
     let totals = [
         ("controllers", "control", controllers, CONTROLLERS_MAX),
         ("partitions in all", "topics", named, PARTITIONS_MAX),
         ("partitions with `num.partitions`", "topics", all, u16::MAX.into()),
         ("replicas in all", "topics", topics().map(assigned).sum(), REPLICAS_MAX),
         ("settings of one topic", "topics", config, ELEMENTS_MAX),
-        ("records in all", "clients", records(scenario), RECORDS_MAX),
+        ("records in all", "clients", records(scenario), records_max),
         ("clients", "clients", clients(scenario), CLIENTS_MAX),
     ];
     let (presets, initial) = (&scenario.broker_presets, &scenario.initial_controllers);
     let lengths = [
         ("brokers", "brokers", scenario.brokers.len(), BROKERS_MAX),
         ("events", "script", scenario.script.len(), EVENTS_MAX),
-        ("events", "meanwhile", scenario.meanwhile.len(), EVENTS_MAX),
+        ("events", "meanwhile", scenario.meanwhile.len(), meanwhile_max),
         ("operator commands", "faults", scenario.faults.admin.len(), ELEMENTS_MAX),
         ("settings", "settings", scenario.settings.len(), ELEMENTS_MAX),
         ("switches", "switches", scenario.switches.len(), ELEMENTS_MAX),

@@ -52,6 +52,9 @@ pub(super) fn references(judge: &Judge<'_>, event: &Event, path: &Path, findings
         Event::DirFail { broker: id, .. } => findings.extend(broker("fails the log directory of", *id)),
         Event::FullDisk { broker: id, .. } => findings.extend(broker("fills the disk of", *id)),
         Event::SlowDisk { broker: id, .. } => findings.extend(broker("slows the disk of", *id)),
+        Event::SlowMessages { broker: id, .. } => {
+            findings.extend(id.and_then(|id| broker("slows the messages of", id)))
+        }
         Event::Damage { .. } | Event::Shorten { .. } | Event::Roll { .. } => disks(judge, event, path, findings),
         Event::RemoveFile { .. } | Event::SpoilFile { .. } => disks(judge, event, path, findings),
         Event::MoveReplica { .. } | Event::ChangeDirectory { .. } => disks(judge, event, path, findings),

@@ -1,10 +1,11 @@
-//! The faults that a script offers to a fault plan, each as the events that begin and end it.
+//! The faults that a scenario offers to a plan, each as the events that begin and end it.
 
-use checker::sample::strategy::Planned;
 use models::terms::disks::DirectoryChange;
 use models::terms::faults::Fault;
-use sim_formats::scenario::event::{Disk, Event, LogDirChange, StopKind};
-use sim_formats::scenario::schema::{Client, Control, Scenario};
+use serde::{Deserialize, Serialize};
+use sim_core::Span;
+use sim_formats::scenario::event::{AdminCommand, Disk, Event, LogDirChange, StopKind};
+use sim_formats::scenario::schema::{Client, Control, Faults, Scenario};
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::disks::DiskCommand;
 use sim_tools::command::steps::ConsumerChange;
@@ -13,47 +14,117 @@ use sim_tools::ids::NodeId;
 use super::disk_offers;
 
 /// The event that begins a fault, and those that end it. None has a time yet.
-pub(super) type Offered = Vec<Event>;
+pub(crate) type Offered = Vec<Event>;
 
-/// Returns the budget and the possible faults of each kind. The kinds of brokers come first, then those of consumers.
-pub(super) fn offers(scenario: &Scenario) -> Vec<(u8, Vec<Offered>)> {
-    let budget = &scenario.faults;
-    let of_brokers = drawn_kinds(scenario).map(|(kind, faults)| (budget.number(kind), faults));
-    let of_consumers = [
-        (budget.consumer_kill, of_consumers(scenario, ConsumerChange::Kill)),
-        (budget.consumer_pause, of_consumers(scenario, ConsumerChange::Pause)),
-    ];
-    of_brokers.chain(of_consumers).collect()
+/// A kind of fault in a timed run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum FaultKind {
+    OfCluster(Fault),
+    ConsumerCrash,
+    ConsumerPause,
 }
 
-/// Returns the kinds of brokers in the order of [`offers`], each with its possible faults.
-pub(super) fn drawn_kinds(scenario: &Scenario) -> impl Iterator<Item = (Fault, Vec<Offered>)> {
-    let is_drawn = |kind: &&Fault| scenario.faults.number(**kind) > 0 || kind.is_drawn_without_budget();
-    let kinds = Fault::ALL.iter().filter(is_drawn);
-    kinds.filter_map(|kind| Some((*kind, of_kind(scenario, *kind)?)))
+impl FaultKind {
+    /// Returns the kinds that the fault budget of a scenario allows, each with its number.
+    pub fn budget(faults: &Faults) -> impl Iterator<Item = (Self, u8)> {
+        let of_cluster = faults.listed().map(|(fault, number)| (Self::OfCluster(fault), number));
+        let of_consumers = [
+            (Self::ConsumerCrash, faults.consumer_kill),
+            (Self::ConsumerPause, faults.consumer_pause),
+        ];
+        of_cluster.chain(of_consumers).filter(|(_, number)| *number > 0)
+    }
+
+    /// Returns the number of different faults of this kind in a scenario. `None` if the kind needs a search without a clock.
+    pub fn choices(self, scenario: &Scenario) -> Option<usize> {
+        self.offers(scenario).map(|offers| offers.len())
+    }
+
+    fn offers(self, scenario: &Scenario) -> Option<Vec<Offered>> {
+        match self {
+            Self::OfCluster(fault) => of_kind(scenario, fault),
+            Self::ConsumerCrash => Some(of_consumers(scenario, ConsumerChange::Kill)),
+            Self::ConsumerPause => Some(of_consumers(scenario, ConsumerChange::Pause)),
+        }
+    }
 }
 
-/// Returns a kind in the budget that a script cannot have.
-pub(super) fn unsupported(scenario: &Scenario) -> Option<Fault> {
-    let mut kinds = scenario.faults.listed().map(|(kind, _)| kind);
-    kinds.find(|kind| of_kind(scenario, *kind).is_none())
+/// The possible faults of some kinds in one scenario.
+#[derive(Clone, Debug)]
+pub(crate) struct Menu {
+    pub(crate) kinds: Vec<(FaultKind, Vec<Offered>)>,
+    /// The nodes that the scenario itself does not stop.
+    pub(super) supervised: Vec<NodeId>,
 }
 
-/// Gives the events of a fault the times of its plan.
-pub(super) fn timed(offered: &Offered, planned: &Planned) -> Vec<Event> {
-    let [begin, end] = [planned.begin, planned.end].map(|time| time.as_us());
-    let mut events = offered.clone();
-    for (at, event) in events.iter_mut().enumerate() {
-        event.set_at(TimeSpan::from_micros(if at == 0 { begin } else { end }));
-        if let Event::SlowDisk { lasts, .. } = event {
-            *lasts = Some(TimeSpan::from_micros(end - begin));
+impl Menu {
+    /// Leaves out the kinds that need a search without a clock.
+    pub(crate) fn new(scenario: &Scenario, kinds: impl Iterator<Item = FaultKind>) -> Self {
+        Self {
+            kinds: kinds.filter_map(|kind| Some((kind, kind.offers(scenario)?))).collect(),
+            supervised: running(scenario)
+                .filter(|node| !scenario.state.down.contains(node))
+                .collect(),
+        }
+    }
+
+    /// Returns the kinds for which the seeds of a script draw numbers. The plays of saved searches depend on their order.
+    pub(crate) fn of_script(scenario: &Scenario) -> Self {
+        let is_always_drawn = |fault: Fault| {
+            fault.is_drawn_without_budget() && ![Fault::Late, Fault::Expiry, Fault::Admin].contains(&fault)
+        };
+        let faults = Fault::ALL.iter().copied();
+        let drawn = faults.filter(|fault| scenario.faults.number(*fault) > 0 || is_always_drawn(*fault));
+        let of_consumers = [FaultKind::ConsumerCrash, FaultKind::ConsumerPause];
+        Self::new(scenario, drawn.map(FaultKind::OfCluster).chain(of_consumers))
+    }
+
+    pub(super) fn offers(&self, kind: FaultKind) -> &[Offered] {
+        let found = self.kinds.iter().find(|(other, _)| *other == kind);
+        found.map_or(&[], |(_, offers)| offers)
+    }
+}
+
+/// Gives the events of a fault their times.
+pub(crate) fn timed(offered: &[Event], begin: Span, end: Span) -> Vec<Event> {
+    let [begin, end] = [begin, end].map(Span::as_us);
+    let mut events = offered.to_vec();
+    for (position, event) in events.iter_mut().enumerate() {
+        event.set_at(TimeSpan::from_micros(if position == 0 { begin } else { end }));
+        match event {
+            Event::SlowDisk { lasts, .. } => *lasts = Some(TimeSpan::from_micros(end - begin)),
+            // A request and its response are then late by as long as the fault lasts.
+            Event::SlowLink { by, .. } if position == 0 => {
+                *by = TimeSpan::from_micros((end - begin).div_ceil(2_000) * 1_000)
+            }
+            _ => {}
         }
     }
     events
 }
 
+/// Returns the node that an event hits, or the two ends of its link.
+pub(super) fn targets(event: &Event) -> (Option<NodeId>, Option<NodeId>) {
+    match event {
+        Event::Cut { between, .. } | Event::Reset { between, .. } | Event::SlowLink { between, .. } => {
+            (Some(between.0), Some(between.1))
+        }
+        Event::CutOneWay { from, to, .. } => (Some(*from), Some(*to)),
+        Event::Stop { broker, .. }
+        | Event::Start { broker, .. }
+        | Event::Pause { broker, .. }
+        | Event::SlowDisk { broker, .. }
+        | Event::DirFail { broker, .. }
+        | Event::FullDisk { broker, .. }
+        | Event::ChangeDirectory { broker, .. }
+        | Event::Damage { broker, .. }
+        | Event::Roll { broker, .. } => (Some(*broker), None),
+        _ => (None, None),
+    }
+}
+
 /// Returns true if the later event ends the fault that the first one begins.
-pub(super) fn undoes(fault: &Event, later: &Event) -> bool {
+pub(crate) fn undoes(fault: &Event, later: &Event) -> bool {
     match (fault, later) {
         (
             Event::Stop { broker, .. } | Event::DirFail { broker, .. } | Event::FullDisk { broker, .. },
@@ -68,6 +139,15 @@ pub(super) fn undoes(fault: &Event, later: &Event) -> bool {
         ) => broker == other && *change == LogDirChange::Free,
         (Event::ChangeDirectory { .. }, Event::ChangeDirectory { .. }) => undoes_change(fault, later),
         (Event::Cut { between, .. }, Event::Heal { between: healed, .. }) => *healed == Some(*between),
+        (Event::SlowLink { between, .. }, Event::SlowLink { between: other, .. }) => between == other,
+        (
+            Event::SlowMessages { broker, of, .. },
+            Event::SlowMessages {
+                broker: other,
+                of: same,
+                ..
+            },
+        ) => (broker, of) == (other, same),
         (Event::CutOneWay { from, to, .. }, Event::Heal { between, .. }) => *between == Some((*from, *to)),
         (
             Event::ChangeConsumer { consumer, .. },
@@ -99,11 +179,7 @@ fn of_kind(scenario: &Scenario, kind: Fault) -> Option<Vec<Offered>> {
         at,
     };
     let (brokers, nodes, links) = (scenario.brokers.iter().copied(), nodes(scenario), links(scenario));
-    // A random fault must not start a node that the script has stopped.
-    let stops = |event: &Event, node| matches!(event, Event::Stop { broker, .. } if *broker == node);
-    let running = nodes
-        .clone()
-        .filter(|node| !scenario.script.iter().any(|event| stops(event, *node)));
+    let running = running(scenario);
     let of_disks = |broker| disk_offers::of_broker(scenario, kind, broker);
     Some(match kind {
         Fault::Kill => nodes.map(restart(StopKind::Kill, Disk::Kept)).collect(),
@@ -147,7 +223,18 @@ fn of_kind(scenario: &Scenario, kind: Fault) -> Option<Vec<Offered>> {
             let running = running.filter(|node| scenario.brokers.contains(node));
             running.flat_map(of_disks).collect()
         }
-        Fault::Late | Fault::Expiry | Fault::Snapshot | Fault::Store | Fault::Admin => return None,
+        // With a clock, a timeout expires because messages are late for long enough.
+        Fault::Late | Fault::Expiry => {
+            let by = TimeSpan::from_micros(0);
+            links
+                .map(|between| vec![Event::SlowLink { between, by, at }; 2])
+                .collect()
+        }
+        Fault::Admin => {
+            let events = scenario.faults.admin.iter().map(AdminCommand::event);
+            events.map(|event| Some(vec![event?])).collect::<Option<_>>()?
+        }
+        Fault::Snapshot | Fault::Store => return None,
         Fault::RackPower | Fault::RackWipe | Fault::RackCut => return None,
     })
 }
@@ -163,6 +250,12 @@ fn controllers(scenario: &Scenario) -> &[NodeId] {
 fn nodes(scenario: &Scenario) -> impl Iterator<Item = NodeId> + Clone {
     let quorum = Some(controllers(scenario)).filter(|all| all.len() > 1);
     scenario.brokers.iter().chain(quorum.unwrap_or_default()).copied()
+}
+
+/// Returns those of them that the script does not stop. A random fault must not start the others.
+fn running(scenario: &Scenario) -> impl Iterator<Item = NodeId> {
+    let stops = |event: &Event, node| matches!(event, Event::Stop { broker, .. } if *broker == node);
+    nodes(scenario).filter(move |node| !scenario.script.iter().any(|event| stops(event, *node)))
 }
 
 /// Returns the links of each broker to the other nodes.
@@ -218,7 +311,7 @@ mod tests {
 
     /// Returns one fault of each kind that a script can have.
     fn examples() -> Vec<(Fault, Offered)> {
-        let first = |kind: &Fault| Some((*kind, of_kind(&scenario(), *kind)?.remove(0)));
+        let first = |kind: &Fault| Some((*kind, of_kind(&scenario(), *kind)?.first()?.clone()));
         Fault::ALL.iter().filter_map(first).collect()
     }
 
@@ -277,10 +370,7 @@ mod tests {
 
     #[test]
     fn a_kind_that_needs_a_search_is_named() {
-        let mut scenario = scenario();
-        scenario.faults.kill = 1;
-        assert_eq!(unsupported(&scenario), None);
-        scenario.faults.late = 1;
-        assert_eq!(unsupported(&scenario), Some(Fault::Late));
+        let choices = |fault| FaultKind::OfCluster(fault).choices(&scenario());
+        assert_eq!((choices(Fault::Kill), choices(Fault::Snapshot)), (Some(3), None));
     }
 }

@@ -1,0 +1,88 @@
+//! Properties that read only what a step has changed, so that a step costs the same in a run of any length.
+//!
+//! Such a property has one definition, over a range of offsets and with a memory of earlier steps. The check of a whole state is that
+//! definition with all offsets and an empty memory.
+
+use std::ops::Range;
+
+use models::Kafka;
+use models::config::Config;
+use models::state::slots::{Slot, Value};
+use models::terms::ids::Offset;
+use sim_core::{Failure, Property, View};
+
+/// The offsets of a partition at which a log or the ledger may have changed.
+pub(crate) type Offsets = Range<Offset>;
+
+pub(crate) const ALL_OFFSETS: Offsets = Offset::ZERO..Offset(u32::MAX);
+
+type At<'a, P> = <<P as Property<Kafka>>::View as View<Kafka>>::At<'a>;
+
+/// A view whose slots tell its key.
+pub(crate) trait Keyed: View<Kafka> {
+    fn key(slots: &[Slot]) -> Option<Self::Key>;
+}
+
+pub(crate) trait Incremental: Property<Kafka, View: Keyed> + 'static {
+    /// What an instance keeps from one step to the next.
+    type Memory: Default + Clone + Send + Sync;
+
+    /// Checks an instance that held before the last step. That step has only appended to the logs of its partition, and has changed
+    /// the promises only at `offsets`. After any other step, the memory is empty, and `offsets` has all of them.
+    fn check_changes(
+        config: &Config,
+        at: At<'_, Self>,
+        offsets: Offsets,
+        memory: &mut Self::Memory,
+    ) -> Result<(), Failure>;
+
+    fn check_all(config: &Config, at: At<'_, Self>) -> Result<(), Failure> {
+        Self::check_changes(config, at, ALL_OFFSETS, &mut Self::Memory::default())
+    }
+}
+
+/// An instance of a property with its memory, as it follows one run.
+pub trait Monitor: Send + Sync {
+    /// Returns true if the instance still holds. Without `offsets`, anything may have changed.
+    fn holds(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> bool;
+
+    fn boxed_clone(&self) -> Box<dyn Monitor>;
+}
+
+impl Clone for Box<dyn Monitor> {
+    fn clone(&self) -> Self {
+        self.boxed_clone()
+    }
+}
+
+/// Creates the monitor of the instance with these slots.
+pub type NewMonitor = fn(&[Slot]) -> Option<Box<dyn Monitor>>;
+
+pub(super) fn new_monitor<P: Incremental>(slots: &[Slot]) -> Option<Box<dyn Monitor>> {
+    Some(Box::new(MonitorOf::<P> {
+        key: P::View::key(slots)?,
+        memory: P::Memory::default(),
+    }))
+}
+
+struct MonitorOf<P: Incremental> {
+    key: <P::View as View<Kafka>>::Key,
+    memory: P::Memory,
+}
+
+impl<P: Incremental> Monitor for MonitorOf<P> {
+    fn holds(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> bool {
+        if offsets.is_none() {
+            self.memory = P::Memory::default();
+        }
+        let at = P::View::bind(self.key, values);
+        P::check_changes(config, at, offsets.unwrap_or(ALL_OFFSETS), &mut self.memory).is_ok()
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Monitor> {
+        Box::new(Self {
+            key: self.key,
+            memory: self.memory.clone(),
+        })
+    }
+}

@@ -1,0 +1,139 @@
+//! The steady load of a long run: the pace of its producers, and the retention that keeps its memory bounded.
+
+use checker::settling::SettleDetector;
+use models::config::ClientKind;
+use models::message::Command;
+use models::terms::disks::LogCommand;
+use models::terms::ids::{ClientId, Node, Offset, Partition};
+use sim_core::{Action, Span};
+use sim_formats::build::ClusterSetup;
+
+use super::Cluster;
+use crate::applications::observe_clients;
+use crate::context::Context;
+use crate::driver::Driver;
+use crate::external::is_internal;
+use crate::files::log_command;
+use crate::journal::Journal;
+use crate::metadata::{replicas_of, working_leader};
+use crate::quiescence::Quiescence;
+use crate::random_faults::FaultDriver;
+use crate::state::log;
+
+/// A replica that is so many times the retained records behind no longer keeps the others from freeing their memory.
+const LAG_MAX: u32 = 20;
+
+impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
+    /// Lets each of the scenario's producers write one record in this time.
+    pub(crate) fn begin_load(&mut self, per_record: Span) {
+        let built = self.simulation.guide.built();
+        let intervals = built
+            .config
+            .client_ids()
+            .map(|client| per_record * records_per_turn(built, client));
+        self.workload.begin_load(intervals.collect());
+    }
+
+    pub(crate) fn is_under_load(&self) -> bool {
+        self.workload.is_under_load()
+    }
+
+    /// Saves the work of finding out whether the cluster has settled, until the load ends.
+    pub(crate) fn ignore_quiescence(&mut self) {
+        self.simulation.quiescence = Quiescence::new(None, self.now());
+    }
+
+    /// Stops the producers and the random faults.
+    pub(crate) fn end_load(&mut self) {
+        self.workload.end_load();
+        let timed = &self.simulation.core.timed;
+        self.simulation.quiescence = Quiescence::new(Some(SettleDetector::of(timed)), timed.now());
+        self.simulation
+            .random_faults
+            .iter_mut()
+            .for_each(|driver| driver.stop());
+    }
+
+    pub(crate) fn add_random_faults(&mut self, driver: FaultDriver) {
+        self.simulation.random_faults = Some(Box::new(driver));
+    }
+
+    pub(crate) fn random_faults(&mut self) -> Option<&mut FaultDriver> {
+        self.simulation.random_faults.as_deref_mut()
+    }
+
+    /// Returns the properties that would fail if the cluster had settled in this state.
+    pub(crate) fn doubts(&self) -> Vec<&'static str> {
+        let mut doubts = self.guide().missing(self.world());
+        let properties = &self.guide().built().client_properties;
+        if !properties.is_empty() {
+            let clients = observe_clients(self);
+            let failing = properties.iter().filter(|property| (property.check)(&clients).is_err());
+            doubts.extend(failing.map(|property| property.name));
+        }
+        doubts
+    }
+
+    /// Lets each leader delete its old records, if it has half as many again as it should keep. Frees what earlier calls have deleted.
+    pub(crate) fn retain(&mut self, records: u32) {
+        self.applications_mut().forget_received();
+        for partition in self.world().config().all_partitions() {
+            let Some(leader) = working_leader(self.world(), partition) else {
+                continue;
+            };
+            let log = log(self.world(), leader, partition);
+            let (start, committed) = (log.start(), log.high_watermark());
+            if committed.0 - start.0 > records.saturating_add(records / 2) && self.deletes_records(partition) {
+                self.free_deleted(
+                    partition,
+                    Offset(start.0.saturating_sub(records.saturating_mul(LAG_MAX))),
+                );
+                let command = Command::DeleteRecords(partition, Some(Offset(committed.0 - records)));
+                self.perform(&Action::Command(Node::Broker(leader), command));
+            }
+        }
+    }
+
+    fn deletes_records(&self, partition: Partition) -> bool {
+        let config = self.world().config();
+        let topic = &config.topic_of(partition).name;
+        !is_internal(topic)
+            && config.tier_settings(partition).is_none()
+            && !self.cluster_settings().log_settings(topic).compacts
+    }
+
+    /// Drops the records that all replicas have deleted, and those below `at_least`. A replica that has them can still be elected, and
+    /// the properties then need them.
+    fn free_deleted(&mut self, partition: Partition, at_least: Offset) {
+        let replicas = replicas_of(self.world(), partition);
+        let starts = replicas.iter().map(|id| log(self.world(), *id, partition).start());
+        let below = starts.min().unwrap_or_default().max(at_least);
+        if below == Offset::ZERO {
+            return;
+        }
+
+        for id in replicas {
+            self.perform(&log_command((id, partition), LogCommand::Forget(below)));
+        }
+        let name = self.world().config().topic_partition(partition);
+        self.ledger_mut().forget_below(&name, below);
+        self.coordinators.collect_garbage(&mut self.simulation.core);
+    }
+}
+
+/// Returns the number of records that the scenario's producer writes between two turns of this client of the model. A plain producer
+/// is one such client for each partition.
+fn records_per_turn(built: &ClusterSetup, client: ClientId) -> u64 {
+    let config = &built.config;
+    match (&config.clients[usize::from(client.0)].kind, config.senders.get(&client)) {
+        (_, Some(sender)) => u64::from(sender.burst),
+        (ClientKind::Producer(producer), None) => {
+            let source = built.roster.source(client);
+            let siblings = config
+                .client_ids()
+                .filter(|other| built.roster.source(*other) == source);
+            u64::from(producer.batch_records) * siblings.count() as u64
+        }
+        (ClientKind::Consumer(_), None) => 1,
+    }
+}

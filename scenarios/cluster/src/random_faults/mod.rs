@@ -1,0 +1,22 @@
+//! Random faults of a timed run. A seed draws a plan, and a driver turns it into events while it watches the run.
+//!
+//! The driver only adds events to `meanwhile`. So the same scenario with these events repeats the run without a driver.
+//!
+//! | module | job |
+//! |---|---|
+//! | `driver` | waits for the moment of each fault, and plans its events |
+//! | `aims` | finds the dangerous moments of a run, and the node that has a role in them |
+//! | `plan` | draws rounds of faults, which name moments and roles, and not times and nodes |
+//! | `offers`, `disk_offers` | the faults that a scenario can have, each as the events that begin and end it |
+
+mod aims;
+mod disk_offers;
+mod driver;
+mod offers;
+mod plan;
+
+pub(crate) use driver::{FaultDriver, Injected};
+pub use offers::FaultKind;
+pub(crate) use offers::{Menu, timed, undoes};
+pub use plan::{FaultLimit, FaultRates};
+pub(crate) use plan::{Round, Strike, aimed_round, rounds};

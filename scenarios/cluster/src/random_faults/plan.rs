@@ -1,0 +1,363 @@
+//! Draws the faults of a run. They come in rounds, because most losses need several faults that overlap, and liveness needs a calm.
+
+use checker::sample::strategy::Planned;
+use models::terms::faults::{Fault, FaultTarget};
+use sim_core::{Purpose, Span, Stream};
+use sim_formats::scenario::event::Traffic;
+
+use super::aims::{Aim, Role};
+use super::offers::{FaultKind, Menu};
+
+const CRASH: FaultKind = FaultKind::OfCluster(Fault::Kill);
+const STOP: FaultKind = FaultKind::OfCluster(Fault::Stop);
+const LATE: FaultKind = FaultKind::OfCluster(Fault::Late);
+const TIMEOUT: FaultKind = FaultKind::OfCluster(Fault::Expiry);
+const ADMIN: FaultKind = FaultKind::OfCluster(Fault::Admin);
+
+/// The most faults of a round, at Kafka's usual timeouts.
+const ROUND_MAX: u64 = 7;
+
+/// A mean time between faults from which on a round need not be hurried.
+const LEISURELY: Span = Span::from_s(20);
+
+/// The longest times between two faults of a round, and the longest faults, in milliseconds. They lie on both sides of Kafka's timeouts.
+const PAUSES_MS: [u64; 5] = [10, 1_000, 3_000, 12_000, 20_000];
+const LASTS_MS: [u64; 5] = [500, 3_000, 12_000, 25_000, 50_000];
+const DELAYS_MS: [u64; 3] = [50, 500, 4_000];
+
+/// The longest delay of messages that no budget counts. It is far below all timeouts.
+const FREE_DELAY_MAX: Span = Span::from_ms(500);
+
+const AIMS: [Aim; 6] = [
+    Aim::Acknowledgement,
+    Aim::IsrProposal,
+    Aim::Decision,
+    Aim::Leadership,
+    Aim::Truncation,
+    Aim::Registration,
+];
+
+/// How often faults come in a long run, and which.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FaultRates {
+    /// The mean time between two faults.
+    pub every: Span,
+    pub limits: Vec<FaultLimit>,
+    /// Whether each round spares all copies but one: a fault that destroys data then has no other one and no crash beside it.
+    pub is_survivable: bool,
+    /// Whether messages may be a little late around a fault, in addition to the faults in `limits`.
+    pub delays_messages: bool,
+}
+
+/// The limits of one kind of fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FaultLimit {
+    pub kind: FaultKind,
+    /// How many may be in effect together.
+    pub at_once: u8,
+    /// How many a run may have.
+    pub total: Option<u8>,
+}
+
+/// Faults that come close together. The cluster can recover before the next round.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Round {
+    /// The earliest time of its beginning.
+    pub(crate) begins: Span,
+    /// Selects the partition that the roles refer to, until a moment names another one.
+    pub(super) partition: u32,
+    pub(crate) strikes: Vec<Strike>,
+}
+
+/// A planned fault.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Strike {
+    /// `None` for a delay of messages that no budget counts.
+    pub(super) kind: Option<FaultKind>,
+    /// The messages that it delays, and by how much. Otherwise it is one of the faults that its kind offers.
+    pub(super) delays: Option<(Traffic, Span)>,
+    /// The time since the previous one. Its aim can add to that.
+    pub(crate) pause: Span,
+    pub(super) aim: Option<Aim>,
+    pub(super) role: Role,
+    /// Selects among the faults that fit the role.
+    pub(super) choice: u32,
+    pub(super) lasts: Span,
+}
+
+impl Round {
+    pub(crate) fn beginning_at(&self, begins: Span) -> Self {
+        Self { begins, ..self.clone() }
+    }
+}
+
+impl Strike {
+    pub(crate) fn after(&self, pause: Span) -> Self {
+        Self { pause, ..self.clone() }
+    }
+}
+
+impl FaultKind {
+    /// Whether a fault of this kind can take records from a disk.
+    pub fn destroys_data(self) -> bool {
+        matches!(self, Self::OfCluster(fault) if fault.target() == FaultTarget::Disk && fault != Fault::SlowDisk)
+    }
+
+    fn weight(self) -> u32 {
+        match self {
+            Self::OfCluster(Fault::Kill | Fault::Late) => 3,
+            Self::OfCluster(Fault::Stop | Fault::Power | Fault::Expiry | Fault::Admin) => 2,
+            Self::OfCluster(_) | Self::ConsumerCrash | Self::ConsumerPause => 1,
+        }
+    }
+}
+
+/// Draws the rounds of a run of this length, in a cluster with so many brokers.
+pub(crate) fn rounds(rates: &FaultRates, brokers: usize, lasts: Span, seed: u64) -> Vec<Round> {
+    let mut drawing = Drawing {
+        dice: Dice(Stream::new(seed, Purpose::Schedule)),
+        rates,
+        limits: rates.limits.clone(),
+    };
+    let mut rounds = Vec::new();
+    let mut begins = drawing.dice.up_to(rates.every.min(Span::from_us(lasts.as_us() / 2)));
+    while begins < lasts {
+        let strikes = drawing.strikes(brokers);
+        let faults = strikes.iter().filter(|strike| strike.kind.is_some()).count() as u64;
+        if faults == 0 {
+            break;
+        }
+        let partition = drawing.dice.number();
+        rounds.push(Round {
+            begins,
+            partition,
+            strikes,
+        });
+
+        let share = rates.every * faults;
+        begins = begins + Span::from_us(share.as_us() / 2) + drawing.dice.up_to(share);
+    }
+    rounds
+}
+
+/// Aims the faults that a seed has planned for a script of this length. A fault then waits for its moment, from some time before its own.
+pub(crate) fn aimed_round(menu: &Menu, mut planned: Vec<Planned>, lasts: Span, seed: u64) -> Round {
+    let mut dice = Dice(Stream::new(seed, Purpose::Schedule));
+    planned.sort_by_key(|fault| fault.begin);
+
+    let (mut strikes, mut previous) = (Vec::new(), Span::ZERO);
+    for fault in planned {
+        let pause = dice.up_to(fault.begin.saturating_sub(previous));
+        previous = fault.begin;
+        let aim = if dice.is_one_in(2) {
+            Aim::Acknowledgement
+        } else {
+            dice.one_of(&AIMS)
+        };
+        let kind = menu.kinds[fault.kind].0;
+        let mut strike = Strike {
+            lasts: fault.end.saturating_sub(fault.begin),
+            pause,
+            choice: fault.fault as u32,
+            ..dice.strike(kind, Some(aim))
+        };
+        if !dice.is_one_in(4) {
+            strikes.push(Strike {
+                lasts,
+                ..dice.lead_in(&mut strike)
+            });
+        }
+        strikes.push(strike);
+    }
+    Round {
+        begins: Span::ZERO,
+        partition: dice.number(),
+        strikes,
+    }
+}
+
+/// The plan of a long run, as far as it is drawn.
+struct Drawing<'r> {
+    dice: Dice,
+    rates: &'r FaultRates,
+    /// With the totals that are left.
+    limits: Vec<FaultLimit>,
+}
+
+impl Drawing<'_> {
+    /// Draws the faults of one round. There are none if all totals are spent.
+    fn strikes(&mut self, brokers: usize) -> Vec<Strike> {
+        let has_endless_stops = self
+            .limits
+            .iter()
+            .any(|limit| limit.kind == STOP && limit.total.is_none());
+        if has_endless_stops && self.dice.is_one_in(20) {
+            return self.rolling_restart(brokers);
+        }
+
+        // Each round ends with a calm, so frequent faults need larger rounds.
+        let haste = LEISURELY.as_us().div_ceil(self.rates.every.as_us()).min(8);
+        let mut strikes: Vec<Strike> = Vec::new();
+        for position in 0..self.dice.0.range(1..=ROUND_MAX * haste) {
+            let Some((kind, left)) = self.kind(&strikes) else { break };
+            let aim = match position {
+                _ if self.dice.is_one_in(2) => None,
+                // The other moments come only after a fault.
+                0 => Some(Aim::Acknowledgement),
+                _ => Some(self.dice.one_of(&AIMS)),
+            };
+            let mut strike = self.dice.strike(kind, aim);
+            strike.pause = Span::from_us(strike.pause.as_us() / haste);
+            strike.lasts = strike.lasts.min(self.rates.every * 5);
+            // Each command of a list happens at most once, and the seed has chosen the first.
+            if let (ADMIN, Some(left)) = (kind, left) {
+                strike.choice = u32::from(left);
+            }
+            if aim.is_some() && self.rates.delays_messages && self.dice.is_one_in(2) {
+                strikes.push(self.dice.lead_in(&mut strike));
+            }
+            strikes.push(strike);
+        }
+        strikes
+    }
+
+    /// Draws the kind of the next fault of a round. Also returns how many of its total are left after it.
+    fn kind(&mut self, earlier: &[Strike]) -> Option<(FaultKind, Option<u8>)> {
+        let is_unclean = |kind: FaultKind| kind.destroys_data() || kind == CRASH;
+        let is_too_much = |kind: FaultKind| {
+            let mut kinds = earlier.iter().filter_map(|strike| strike.kind);
+            kinds.any(|other| is_unclean(kind) && is_unclean(other) && (kind.destroys_data() || other.destroys_data()))
+        };
+        let weight = |limit: &FaultLimit| match limit.total {
+            Some(0) => 0,
+            _ if self.rates.is_survivable && is_too_much(limit.kind) => 0,
+            _ => limit.kind.weight(),
+        };
+        let weights: Vec<u32> = self.limits.iter().map(weight).collect();
+
+        let limit = &mut self.limits[self.dice.0.weighted(&weights)?];
+        limit.total = limit.total.map(|total| total - 1);
+        Some((limit.kind, limit.total))
+    }
+
+    /// Stops and starts each broker in turn, as soon as the previous one is back in sync.
+    fn rolling_restart(&mut self, brokers: usize) -> Vec<Strike> {
+        let of_broker = |position: u8| Strike {
+            pause: Span::ZERO,
+            role: Role::Broker(position),
+            lasts: self.dice.up_to(Span::from_s(10)),
+            ..self.dice.strike(STOP, (position > 0).then_some(Aim::AllInSync))
+        };
+        (0..u8::try_from(brokers).unwrap_or(u8::MAX)).map(of_broker).collect()
+    }
+}
+
+struct Dice(Stream);
+
+impl Dice {
+    fn is_one_in(&mut self, count: u64) -> bool {
+        self.0.below(count) == 0
+    }
+
+    fn one_of<T: Copy>(&mut self, items: &[T]) -> T {
+        *self.0.pick(items).expect("a table is not empty")
+    }
+
+    fn number(&mut self) -> u32 {
+        self.0.word() as u32
+    }
+
+    /// Draws whole milliseconds, at least one.
+    fn up_to(&mut self, longest: Span) -> Span {
+        Span::from_ms(self.0.range(1..=(longest.as_us() / 1_000).max(1)))
+    }
+
+    /// Draws the order of magnitude first, so that short times are not rare.
+    fn time(&mut self, longest_ms: &[u64]) -> Span {
+        let longest = Span::from_ms(self.one_of(longest_ms));
+        self.up_to(longest)
+    }
+
+    fn strike(&mut self, kind: FaultKind, aim: Option<Aim>) -> Strike {
+        let follower = Role::Follower(self.0.below(4) as u8);
+        let roles = match aim {
+            Some(Aim::Acknowledgement) => [
+                Role::Leader,
+                Role::Leader,
+                Role::Leader,
+                follower,
+                follower,
+                Role::Leader,
+            ],
+            Some(_) => [
+                Role::Leader,
+                Role::Leader,
+                Role::Actor,
+                Role::Actor,
+                follower,
+                Role::Controller,
+            ],
+            None => [
+                Role::Leader,
+                Role::Leader,
+                follower,
+                follower,
+                Role::Controller,
+                Role::Any,
+            ],
+        };
+        let mut strike = Strike {
+            kind: Some(kind),
+            delays: None,
+            pause: self.time(&PAUSES_MS),
+            aim,
+            role: self.one_of(&roles),
+            choice: self.number(),
+            lasts: self.time(&LASTS_MS),
+        };
+
+        if kind == LATE && !self.is_one_in(4) {
+            let all = [
+                Traffic::Fetches,
+                Traffic::Metadata,
+                Traffic::IsrChanges,
+                Traffic::Heartbeats,
+                Traffic::Requests,
+            ];
+            strike.delays = Some((self.one_of(&all), self.time(&DELAYS_MS)));
+        } else if kind == TIMEOUT {
+            strike.lasts = Span::from_s(self.0.range(10..=40));
+            strike.delays = Some((self.one_of(&[Traffic::Fetches, Traffic::Heartbeats]), strike.lasts));
+        }
+        strike
+    }
+
+    /// Returns a short delay of the messages that are in flight at the moment of an aimed fault. It takes over the pause of that fault.
+    ///
+    /// Otherwise all messages are about equally fast, and so the followers have a record as soon as its producer has the response.
+    fn lead_in(&mut self, strike: &mut Strike) -> Strike {
+        let traffic = match strike.aim {
+            Some(Aim::Acknowledgement | Aim::Truncation) => Traffic::Fetches,
+            Some(Aim::IsrProposal) => self.one_of(&[Traffic::IsrChanges, Traffic::Metadata]),
+            _ => self.one_of(&[Traffic::Fetches, Traffic::Metadata, Traffic::IsrChanges]),
+        };
+        let delay = self.up_to(FREE_DELAY_MAX);
+        Strike {
+            kind: None,
+            delays: Some((traffic, delay)),
+            pause: std::mem::replace(&mut strike.pause, Span::from_ms(1)),
+            aim: None,
+            role: if strike.aim == Some(Aim::Acknowledgement) {
+                Role::Any
+            } else {
+                self.one_of(&[Role::Any, Role::Leader, Role::Follower(0)])
+            },
+            choice: 0,
+            lasts: if strike.aim == Some(Aim::Acknowledgement) {
+                Span::from_s(1)
+            } else {
+                Span::from_s(15)
+            },
+        }
+    }
+}

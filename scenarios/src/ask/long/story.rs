@@ -1,0 +1,142 @@
+//! Tells the faults of a failure in words, with the elections between them.
+
+use sim_cluster::Entry;
+use sim_cluster::play::Reproduction;
+use sim_core::Span;
+use sim_core::words::counted;
+use sim_formats::build::span;
+use sim_formats::scenario::event::{Disk, Event, StopKind};
+use sim_formats::scenario::load::event_to_ron;
+use sim_formats::scenario::schema::Scenario;
+use sim_tools::ids::NodeId;
+
+/// An answer has room for so many events.
+const EVENTS_MAX: usize = 8;
+
+/// Returns the sentences that lead to a violation with this reason. `entries` is the journal of the play, if it has one.
+pub(super) fn of(reproduction: &Reproduction, entries: &[Entry], reason: &str) -> Vec<String> {
+    let told = |event: &Event| {
+        (
+            event.at().map_or(Span::ZERO, span),
+            words(&reproduction.scenario, event),
+        )
+    };
+    let mut events: Vec<(Span, String)> = reproduction.events().iter().map(told).collect();
+
+    let mut elections = entries.iter().filter_map(|entry| election(entry, reproduction, reason));
+    if events.len() < EVENTS_MAX {
+        events.extend(elections.rfind(|(time, _)| *time <= reproduction.time));
+    }
+    events.sort_by_key(|(time, _)| *time);
+
+    let omitted = events.len().saturating_sub(EVENTS_MAX);
+    let earlier = (omitted > 0).then(|| format!("{} of the scenario come first", counted(omitted, "event")));
+    let seconds = |time: Span| format!("{}.{:03} s", time.as_us() / 1_000_000, time.as_us() / 1_000 % 1_000);
+    let sentences = events
+        .into_iter()
+        .skip(omitted)
+        .map(|(time, words)| format!("at {}, {words}", seconds(time)));
+    earlier
+        .into_iter()
+        .chain(sentences)
+        .chain([reason.to_owned()])
+        .collect()
+}
+
+/// Returns the line of a new leader for the partition that the reason is about.
+fn election(entry: &Entry, reproduction: &Reproduction, reason: &str) -> Option<(Span, String)> {
+    let Entry::Line { time, text, .. } = entry else {
+        return None;
+    };
+    let (partition, change) = text.split_once("  leader ")?;
+    let leader = change
+        .split_once(" -> ")?
+        .1
+        .split(' ')
+        .next()
+        .filter(|leader| *leader != "none")?;
+
+    let scenario = &reproduction.scenario;
+    let is_only_one = scenario
+        .topics
+        .iter()
+        .map(|topic| scenario.partitions_of(topic))
+        .sum::<u64>()
+        == 1
+        && !partition.starts_with("__");
+    let is_named = reason
+        .split(|letter: char| letter.is_whitespace() || "(),:".contains(letter))
+        .any(|word| word == partition);
+    (is_only_one || is_named).then(|| (*time, format!("the controller elects broker {leader} for {partition}")))
+}
+
+fn words(scenario: &Scenario, event: &Event) -> String {
+    let node = |id: &NodeId| {
+        format!(
+            "{} {id}",
+            if scenario.brokers.contains(id) {
+                "broker"
+            } else {
+                "controller"
+            }
+        )
+    };
+    let link = |(one, other): &(NodeId, NodeId)| format!("the link between {} and {}", node(one), node(other));
+    match event {
+        Event::Stop {
+            broker,
+            how: StopKind::Kill,
+            ..
+        } => format!("{} crashes", node(broker)),
+        Event::Stop {
+            broker,
+            how: StopKind::PowerLoss,
+            ..
+        } => format!("{} loses power", node(broker)),
+        Event::Stop {
+            broker,
+            how: StopKind::Clean,
+            ..
+        } => format!("{} shuts down", node(broker)),
+        Event::Start {
+            broker,
+            disk: Disk::Wiped,
+            ..
+        } => format!("{} starts with an empty disk", node(broker)),
+        Event::Start { broker, .. } => format!("{} starts", node(broker)),
+        Event::Pause { broker, .. } => format!("{} is paused", node(broker)),
+        Event::Resume { broker, .. } => format!("{} resumes", node(broker)),
+        Event::PowerAll { .. } => "all hosts lose power".to_owned(),
+        Event::Cut { between, .. } => format!("{} is cut", link(between)),
+        Event::CutOneWay { from, to, .. } => format!("the link from {} to {} is cut", node(from), node(to)),
+        Event::Heal {
+            between: Some(between), ..
+        } => format!("{} works again", link(between)),
+        Event::Reset { between, .. } => format!("the connections on {} break", link(between)),
+        Event::SlowLink { between, by, .. } if by.micros() == 0 => format!("{} is fast again", link(between)),
+        Event::SlowLink { between, by, .. } => format!("{} gets {by} slower", link(between)),
+        Event::SlowMessages { broker, of, by, .. } if by.micros() == 0 => {
+            format!("{} are on time again", of.of(*broker))
+        }
+        Event::SlowMessages { broker, of, by, .. } => format!("{} begin to be {by} late", of.of(*broker)),
+        Event::SlowDisk {
+            broker,
+            lasts: Some(lasts),
+            ..
+        } => format!("the disk of {} stalls for {lasts}", node(broker)),
+        Event::DirFail { broker, .. } => format!("the disk of {} fails", node(broker)),
+        Event::FullDisk { broker, .. } => format!("the disk of {} is full", node(broker)),
+        Event::AlterConfig { topic, key, value, .. } => format!("an operator sets {key}={value} for {topic}"),
+        _ => {
+            let of_operator = event
+                .command(&|_| 1)
+                .map(|(_, sentence)| format!("an operator acts: {sentence}"));
+            let of_client = || event.client_action().map(|(_, sentence)| sentence);
+            let of_disk = || event.disk_command().map(|command| command.to_string());
+            of_operator
+                .or_else(of_client)
+                .or_else(of_disk)
+                .unwrap_or_else(|| event_to_ron(event))
+        }
+    }
+}
