@@ -52,7 +52,7 @@ pub fn plan(call: &mut Call<'_>, given: &str, kafka: Option<&str>) -> Result<Res
         traces::warn_about_rule_flags(call, &trace, given);
     }
     let opened = loaded::repeat_with_notes(call, trace, given)?.whole()?;
-    Ok(Plan::of(&opened.trace, &opened.outline()?))
+    Ok(Plan::of(&opened.trace, &opened.replayed()?))
 }
 
 /// Returns the plan for steps without gaps. Their states come from the classes of the Kafka that the real processes are going to run.

@@ -215,7 +215,7 @@ impl Script<'_, '_> {
     }
 
     fn write_batch(&mut self, step: &Step, id: BrokerId, (partition, records, acks): &(Partition, &Records, Acks)) {
-        let is_appended = step.change(Slot::Log(id, *partition)).is_some();
+        let is_appended = step.changes(Slot::Log(id, *partition));
         let Some(first) = records.first().filter(|first| is_appended && self.sent.insert(**first)) else {
             return;
         };

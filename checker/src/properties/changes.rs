@@ -27,7 +27,12 @@ pub(crate) trait Incremental: Property<Kafka, View: Keyed> + 'static {
     /// What an instance keeps from one step to the next.
     type Memory: Default + Clone + Send + Sync;
 
-    /// Checks an instance that held before the last step. That step has only appended to the logs of its partition, and has changed
+    /// Returns false if the instance holds whatever is appended or promised, such as one about leaders at a follower.
+    fn applies(_at: &At<'_, Self>) -> bool {
+        true
+    }
+
+    /// Checks an instance that applies, and held before the last step. That step has only appended to the logs of its partition, and has changed
     /// the promises only at `offsets`. After any other step, the memory is empty, and `offsets` has all of them.
     fn check_changes(
         config: &Config,
@@ -37,14 +42,26 @@ pub(crate) trait Incremental: Property<Kafka, View: Keyed> + 'static {
     ) -> Result<(), Failure>;
 
     fn check_all(config: &Config, at: At<'_, Self>) -> Result<(), Failure> {
+        if !Self::applies(&at) {
+            return Ok(());
+        }
         Self::check_changes(config, at, ALL_OFFSETS, &mut Self::Memory::default())
     }
 }
 
+/// What a monitor has found in a step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Standing {
+    Holds,
+    /// The instance does not apply. That stays so while the logs of its partition only grow.
+    Dormant,
+    Fails,
+}
+
 /// An instance of a property with its memory, as it follows one run.
 pub trait Monitor: Send + Sync {
-    /// Returns true if the instance still holds. Without `offsets`, anything may have changed.
-    fn holds(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> bool;
+    /// Checks the last step. Without `offsets`, anything may have changed.
+    fn check(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> Standing;
 
     fn boxed_clone(&self) -> Box<dyn Monitor>;
 }
@@ -71,12 +88,18 @@ struct MonitorOf<P: Incremental> {
 }
 
 impl<P: Incremental> Monitor for MonitorOf<P> {
-    fn holds(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> bool {
+    fn check(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> Standing {
         if offsets.is_none() {
             self.memory = P::Memory::default();
         }
         let at = P::View::bind(self.key, values);
-        P::check_changes(config, at, offsets.unwrap_or(ALL_OFFSETS), &mut self.memory).is_ok()
+        if !P::applies(&at) {
+            return Standing::Dormant;
+        }
+        match P::check_changes(config, at, offsets.unwrap_or(ALL_OFFSETS), &mut self.memory) {
+            Ok(()) => Standing::Holds,
+            Err(_) => Standing::Fails,
+        }
     }
 
     fn boxed_clone(&self) -> Box<dyn Monitor> {

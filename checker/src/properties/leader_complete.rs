@@ -41,11 +41,11 @@ impl Property<Kafka> for LeaderComplete {
 impl Incremental for LeaderComplete {
     type Memory = ();
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
-        if at.leads() {
-            at.must_hold_committed("leader", offsets)
-        } else {
-            Ok(())
-        }
+        at.must_hold_committed("leader", offsets)
     }
 }

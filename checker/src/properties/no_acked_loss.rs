@@ -42,9 +42,13 @@ impl Property<Kafka> for NoAckedLoss {
 impl Incremental for NoAckedLoss {
     type Memory = ();
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let promises = at.promises();
-        if !at.leads() || promises.acked_alone.is_empty() && promises.are_all_in(at.log) {
+        if promises.acked_alone.is_empty() && promises.are_all_in(at.log) {
             return Ok(());
         }
         let by_all = promises

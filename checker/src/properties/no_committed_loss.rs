@@ -44,8 +44,12 @@ impl Property<Kafka> for NoCommittedLoss {
 impl Incremental for NoCommittedLoss {
     type Memory = ();
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
-        if !at.leads() || at.promises().are_all_in(at.log) {
+        if at.promises().are_all_in(at.log) {
             return Ok(());
         }
         let acked = at.promises().acked.range(offsets);

@@ -39,6 +39,10 @@ impl Property<Kafka> for NoDuplicate {
 impl Incremental for NoDuplicate {
     type Memory = Workloads<Vec<RecordId>>;
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(
         config: &Config,
         at: OneReplica<'_>,

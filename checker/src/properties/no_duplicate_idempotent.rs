@@ -42,6 +42,10 @@ impl Property<Kafka> for NoDuplicateIdempotent {
 impl Incremental for NoDuplicateIdempotent {
     type Memory = Workloads<Vec<RecordId>>;
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(
         config: &Config,
         at: OneReplica<'_>,

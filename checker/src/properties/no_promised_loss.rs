@@ -39,9 +39,13 @@ impl Property<Kafka> for NoPromisedLoss {
 impl Incremental for NoPromisedLoss {
     type Memory = ();
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let promises = at.promises();
-        if !at.leads() || promises.are_all_in(at.log) {
+        if promises.are_all_in(at.log) {
             return Ok(());
         }
         let by_all = promises

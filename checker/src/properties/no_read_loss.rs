@@ -40,10 +40,11 @@ impl Property<Kafka> for NoReadLoss {
 impl Incremental for NoReadLoss {
     type Memory = ();
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
-        if !at.leads() {
-            return Ok(());
-        }
         let promises = at.promises();
         let after_deletion = promises
             .committed_after_deletion()

@@ -45,6 +45,10 @@ impl Property<Kafka> for OrderPerKey {
 impl Incremental for OrderPerKey {
     type Memory = Workloads<Vec<RecordId>>;
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(
         config: &Config,
         at: OneReplica<'_>,

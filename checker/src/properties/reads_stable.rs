@@ -42,9 +42,13 @@ impl Property<Kafka> for ReadsStable {
 impl Incremental for ReadsStable {
     type Memory = ();
 
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
     fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let promises = at.promises();
-        if !at.leads() || promises.are_all_in(at.log) {
+        if promises.are_all_in(at.log) {
             return Ok(());
         }
         for (offset, record) in promises

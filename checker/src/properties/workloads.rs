@@ -26,9 +26,6 @@ impl<T> Workloads<T> {
         first_notes: impl Fn(ClientId) -> Option<T>,
         check: impl Fn(&mut T, Offset, RecordId) -> Result<(), Failure>,
     ) -> Result<(), Failure> {
-        if !at.leads() {
-            return Ok(());
-        }
         let end = at.log.end();
         let from = self.read_to.replace(end).unwrap_or(at.log.start());
         if from == end {

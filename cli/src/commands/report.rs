@@ -135,7 +135,7 @@ fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
     let replayed = if opened.trace.header.violated.is_some() || opened.followed().is_some() {
         opened.replayed()?
     } else {
-        opened.outline()?
+        opened.replayed()?
     };
     let causality = Causality::of(&replayed);
     let counterfactuals = CounterfactualInput {

@@ -156,7 +156,7 @@ fn partitions(step: &Step) -> BTreeSet<Partition> {
 fn slots(step: &Step) -> impl Iterator<Item = Slot> + '_ {
     step.changed
         .iter()
-        .map(|change| change.slot)
+        .copied()
         .chain(step.ops.iter().map(|(slot, _)| *slot))
 }
 

@@ -217,11 +217,6 @@ impl LoadedTrace {
         ReplayedTrace::of(&self.built.config, &self.initial, decisions).map_err(replay_error)
     }
 
-    /// Returns the steps that this build repeats as an [outline](ReplayedTrace::outline).
-    pub fn outline(&self) -> Result<ReplayedTrace<'_>, CallError> {
-        ReplayedTrace::outline(&self.built.config, &self.initial, &self.repeated_decisions()).map_err(replay_error)
-    }
-
     fn repeated_decisions(&self) -> Vec<Decision<Kafka>> {
         let mut decisions = self.trace.decisions();
         decisions.truncate(self.reach.steps());

@@ -95,19 +95,19 @@ impl Request<'_> {
             return self.stored_plan(call).map(Some);
         }
         let opened = loaded::repeat_with_notes(call, trace.clone(), self.given)?.whole()?;
-        let outline = opened.outline()?;
+        let replayed = opened.replayed()?;
         if let Some(test) = test {
             let kafka = self.find(call)?;
-            let report = self.judge(&start(call, &kafka, self.log)?, test, &outline);
+            let report = self.judge(&start(call, &kafka, self.log)?, test, &replayed);
             if interrupt::is_requested() {
                 return Ok(Some(Exit::Interrupted));
             }
             return self.answer(call, report?).map(Some);
         }
-        if let Ok(plan) = Plan::of(trace, &outline) {
+        if let Ok(plan) = Plan::of(trace, &replayed) {
             return self.plan(call, &plan).map(Some);
         }
-        let obstacle = match Plan::with_zookeeper(trace, &outline) {
+        let obstacle = match Plan::with_zookeeper(trace, &replayed) {
             Ok(plan) => match self.confirm(call, &plan)? {
                 None => return Ok(Some(Exit::Interrupted)),
                 Some((Confirmation::NotForced(at) | Confirmation::Disturbed(at), _)) => at,
@@ -125,7 +125,7 @@ impl Request<'_> {
                 "Kafka gets only the writes, commands and faults, because step {step} cannot be forced: {why}"
             ));
         }
-        let mut scenario = scenario_of(&trace.scenario, &outline)?;
+        let mut scenario = scenario_of(&trace.scenario, &replayed)?;
         let violated = trace.header.violated.as_ref();
         scenario.expect = violated.map_or(Expectation::Holds, |violated| {
             Expectation::Violates(violated.property.clone())

@@ -204,8 +204,12 @@ impl<'a> Reader<'a> {
         if self.replica.role != Role::Offline || state.is_some_and(|state| state.replicas.contains(&self.me)) {
             self.check_named(current)?;
         }
+        let is_unregistered_leader =
+            state.is_some_and(|state| state.leader == Some(self.me)) && self.cluster.broker(self.me).is_none();
         match self.replica.role {
             Role::Leader(_) => Ok(()),
+            // A broker accepts connections only after it has registered, although its coordinators have read metadata before.
+            Role::Follower(_) if is_unregistered_leader => Err(why_not_leader(self.cluster, self.partition)),
             Role::Follower(_) if self.cluster.rules(self.config, self.me).redirect_by() != RedirectBy::Nobody => Ok(()),
             Role::Follower(_) | Role::Offline => Err(why_not_leader(self.cluster, self.partition)),
         }

@@ -119,6 +119,12 @@ impl RecordId {
         self.0 < Self::FIRST_LABEL
     }
 
+    /// Returns the length of its name in bytes, without formatting it.
+    pub fn name_length(self) -> usize {
+        let digits = self.0.checked_ilog10().unwrap_or(0) + 1;
+        self.label().map_or("m".len() + digits as usize, str::len)
+    }
+
     /// Returns the label of a marker or an entry. `None` for the record of a client.
     pub fn label(self) -> Option<&'static str> {
         Self::LABELS

@@ -74,7 +74,7 @@ pub fn branches(
             None => (replayed.config(), replayed.initial()),
             Some(at) => (others[at].config, others[at].initial.as_slice()),
         };
-        let Ok(rerun) = ReplayedTrace::outline(config, initial, &rows[at].decisions) else {
+        let Ok(rerun) = ReplayedTrace::of(config, initial, &rows[at].decisions) else {
             continue;
         };
         let course = course(builder, &rerun);

@@ -222,7 +222,7 @@ mod tests {
             let played = play(&loaded.scenario, &Options { seed, until }, None).expect("the scenario is played");
             let (setup, initial) = (&played.built, played.built.initial());
             let replayed =
-                ReplayedTrace::outline(&setup.config, initial.values(), &played.decisions).expect("the steps fit");
+                ReplayedTrace::of(&setup.config, initial.values(), &played.decisions).expect("the steps fit");
             let mut known = CellTracker::default();
             known.update(setup, &initial);
             replayed.walk(1..=replayed.last(), |replayed, step, world| {

@@ -118,7 +118,7 @@ impl Planner {
         let (follower, _, partition) = link;
         let old_log = model.at(model.number - 1).stored_log(follower, partition);
         let fills_log =
-            old_log.is_some_and(|it| it.end().0 == 0) && step.change(Slot::Log(follower, partition)).is_some();
+            old_log.is_some_and(|it| it.end().0 == 0) && step.changes(Slot::Log(follower, partition));
         let image = model.image(follower);
         let Some(state) = image.partition(partition).filter(|_| fills_log && self.is_before_4_0) else {
             return;
@@ -218,7 +218,7 @@ impl Planner {
             matches!(message, Msg::Fetched(fetched) if matches!(fetched.result, FetchResult::Records { .. }));
         let has_effect = |later: &&Step| {
             if has_records {
-                later.change(Slot::Log(follower, partition)).is_some()
+                later.changes(Slot::Log(follower, partition))
             } else {
                 !later.is_idle()
             }

@@ -482,7 +482,7 @@ impl Planner {
         if step
             .changed
             .iter()
-            .any(|change| model.has_interrupted_thread(change.slot))
+            .any(|slot| model.has_interrupted_thread(*slot))
         {
             return Err(
                 "a thread of the broker stops halfway through this step, which cannot be forced from outside"
@@ -521,7 +521,7 @@ impl Planner {
     /// Gives each broker the metadata that it applies in a step. Later batches may still wait.
     fn learn(&mut self, model: ModelState<'_, '_>, step: &narrate::Step) {
         for id in model.config().broker_ids() {
-            if step.change(Slot::Image(id)).is_none() || !model.life(id).is_up() || self.starting.contains(&id) {
+            if !step.changes(Slot::Image(id)) || !model.life(id).is_up() || self.starting.contains(&id) {
                 continue;
             }
             // A broker that registers again sends no heartbeat that could show its progress, so it is like one that starts.
@@ -700,8 +700,8 @@ impl Planner {
     /// Waits for the ends of processes, and for the changes of logs and high watermarks.
     fn compare_brokers(&mut self, model: ModelState<'_, '_>, step: &narrate::Step) {
         let before = model.at(model.number - 1);
-        for change in &step.changed {
-            match change.slot {
+        for slot in &step.changed {
+            match *slot {
                 Slot::Life(id) if !model.life(id).is_up() && before.life(id).stage == Stage::Stopping => {
                     self.acts
                         .push(Act::Await(Subject::Process(id), state::ENDED.to_owned()));

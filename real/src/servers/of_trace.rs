@@ -154,7 +154,7 @@ fn writes(replayed: &ReplayedTrace<'_>, step: &Step, is_refusal: bool) -> Vec<St
         for (partition, records, acks) in request
             .batches()
             .iter()
-            .filter(|batch| is_refusal || step.change(Slot::Log(id, batch.0)).is_some())
+            .filter(|batch| is_refusal || step.changes(Slot::Log(id, batch.0)))
         {
             let topic = &replayed.config().topic_of(*partition).name;
             let number = replayed.config().placed(*partition).number;

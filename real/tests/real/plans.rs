@@ -36,7 +36,7 @@ fn plan_with(text: &str, last: Option<usize>, actions: &[Action<models::Kafka>])
     let initial = built.initial().into_values();
     Plan::of(
         &trace,
-        &ReplayedTrace::outline(&built.config, &initial, &decisions).unwrap(),
+        &ReplayedTrace::of(&built.config, &initial, &decisions).unwrap(),
     )
 }
 

@@ -7,7 +7,7 @@ use std::fmt::Write;
 
 use checker::properties::shared::ledger;
 use checker::quiescence::{Alone, Ending, Order, let_alone};
-use checker::watch::{Violation, Watch};
+use checker::watch::{Checked, Violation, Watch};
 use models::config::Config;
 use models::state::slots::{Slot, Value};
 use models::world::settle::settled;
@@ -23,6 +23,15 @@ use crate::narrate::{Names, ReplayedTrace, in_flight};
 
 /// Maximum column of the outcome in a table. Longer changes are wrapped.
 const OUTCOME_AT: usize = 64;
+
+/// The number of steps in the longest cycle at the end of a trace.
+const CYCLE_MAX: usize = 1_000;
+
+/// The reruns of a table take about so many steps together. A longer trace gets rows only for its last faults and its last steps.
+const RERUN_STEPS: usize = 200_000;
+
+/// A table has rows for at least so many faults, and so many other steps.
+const CHANGED_STEPS_MIN: usize = 4;
 
 /// Other rules for the same decisions.
 #[derive(Clone, Debug)]
@@ -92,14 +101,12 @@ pub fn counterfactuals(
     alternatives: &[AlternativeRules<'_>],
     judge: &Judge,
 ) -> Vec<Counterfactual> {
-    let faults = replayed
-        .steps()
-        .iter()
-        .filter(|step| step.is_fault())
-        .map(|step| step.number);
-    let faults: BTreeSet<usize> = faults.collect();
+    let most = (RERUN_STEPS / replayed.last().max(1)).max(CHANGED_STEPS_MIN);
+    let faults = replayed.steps().iter().rev().filter(|step| step.is_fault());
+    let faults: BTreeSet<usize> = faults.map(|step| step.number).take(most).collect();
+    let contributing: BTreeSet<usize> = explanation.slice.iter().rev().take(most).copied().collect();
     let mut rows = Vec::new();
-    for step in faults.union(&explanation.slice) {
+    for step in faults.union(&contributing) {
         let lost = explanation.lost_messages.iter().filter(|lost| lost.lost == *step);
         rows.extend(lost.copied().map(TraceChange::Delivered));
         if faults.contains(step) {
@@ -133,6 +140,7 @@ struct Rerun<'c> {
     world: World<'c>,
     scratch: Scratch<Kafka>,
     watch: Watch,
+    checked: Checked,
     found: Option<Violation>,
     skipped: Vec<usize>,
     decisions: Vec<Decision<Kafka>>,
@@ -155,6 +163,7 @@ impl<'c> Rerun<'c> {
             world,
             scratch,
             watch,
+            checked: Checked::default(),
             found: None,
             skipped: Vec::new(),
             decisions: Vec::new(),
@@ -210,7 +219,9 @@ impl<'c> Rerun<'c> {
                 self.skipped.push(number);
                 continue;
             };
-            passed.push(self.world.fingerprint());
+            if number + CYCLE_MAX > replayed.last() && !self.watch.ends.is_empty() {
+                passed.push(self.world.fingerprint());
+            }
             self.world
                 .apply(&offer, &mut Recorded::new(&decision.choices), &mut self.scratch);
             self.decisions
@@ -248,13 +259,14 @@ impl<'c> Rerun<'c> {
             world,
             scratch,
             watch,
+            checked,
             found,
             decisions,
             ..
         } = self;
         let ending = let_alone(world, scratch, order, |world, scratch, action| {
             decisions.push(Decision::performed(action, scratch));
-            *found = watch.after(world, scratch);
+            *found = watch.all_new(world, scratch, checked).into_iter().next();
             match found {
                 Some(_) => Alone::Ends,
                 None => Alone::GoesOn,
@@ -267,7 +279,8 @@ impl<'c> Rerun<'c> {
     }
 
     fn fails(&mut self) -> bool {
-        self.found = self.watch.after(&self.world, &self.scratch);
+        let violations = self.watch.all_new(&self.world, &self.scratch, &mut self.checked);
+        self.found = violations.into_iter().next();
         self.found.is_some()
     }
 }
@@ -275,7 +288,7 @@ impl<'c> Rerun<'c> {
 fn ends_in_a_cycle(replayed: &ReplayedTrace<'_>) -> bool {
     let steps = replayed.decisions().len();
     let last = replayed.world_after(steps).fingerprint();
-    (0..steps)
+    (steps.saturating_sub(CYCLE_MAX)..steps)
         .rev()
         .any(|after| replayed.world_after(after).fingerprint() == last)
 }

@@ -111,7 +111,7 @@ impl CausalGraphBuilder {
         let written = step
             .changed
             .iter()
-            .map(|change| change.slot)
+            .copied()
             .filter(|slot| is_local(*slot));
         self.writers.extend(written.map(|slot| (slot, now)));
         self.armed.extend(step.armed.iter().map(|armed| (*armed, now)));

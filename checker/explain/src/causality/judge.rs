@@ -1,7 +1,7 @@
 //! Checks whether a property still fails in a rerun: after every step, and when the world is quiescent.
 
 use checker::properties::{Liveness, find};
-use checker::watch::Watch;
+use checker::watch::{Checked, Watch};
 use models::{Kafka, World};
 use sim_core::trace::perform;
 use sim_core::{Registered, Scratch, StepProperty};
@@ -39,8 +39,10 @@ impl Judge {
 pub fn first_failure(replayed: &ReplayedTrace<'_>, judge: &Judge) -> Option<(usize, Finding)> {
     let mut world = replayed.world_after(0);
     let (watch, mut scratch) = judge.seated(&world);
+    let mut checked = Checked::default();
     replayed.decisions().iter().enumerate().find_map(|(at, decision)| {
         perform(&mut world, decision, &mut scratch).expect("a tale consists of decisions that fit");
-        Some((at + 1, Finding::from(&watch.after(&world, &scratch)?)))
+        let violations = watch.all_new(&world, &scratch, &mut checked);
+        Some((at + 1, Finding::from(violations.first()?)))
     })
 }

@@ -292,33 +292,38 @@ fn tells(
 
 fn copies(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId)) -> Vec<(usize, Vec<BrokerId>)> {
     let mut copies: Vec<(usize, Vec<BrokerId>)> = Vec::new();
-    for step in 0..=replayed.last() {
-        let held = holders(replayed, partition, at, step);
-        let known = copies.last().map_or(&[][..], |(_, held)| held);
-        if held != known {
+    let mut note = |step, held: Vec<BrokerId>| {
+        if held != copies.last().map_or(&[][..], |(_, known)| known) {
             copies.push((step, held));
         }
-    }
+    };
+    note(0, holders(replayed, partition, at, 0));
+    replayed.walk(1..=replayed.last(), |replayed, step, _| {
+        note(step.number, holders(replayed, partition, at, step.number));
+    });
     copies
 }
 
 /// Returns the steps in which a follower has first accepted a gap in place of the record.
 fn skipped(replayed: &ReplayedTrace<'_>, partition: Partition, at: (Offset, RecordId)) -> Vec<Gone> {
-    let first_gap = |broker: &BrokerId| {
-        let passes = |step: &&Step| match replayed.change(step, Slot::Log(*broker, partition)) {
-            Some((Value::Log(before), Value::Log(after))) => before.end() <= at.0 && is_in_gap(after, at.0),
-            Some(_) | None => false,
-        };
-        let step = replayed.steps().iter().find(passes)?.number;
-        Some(Gone {
-            step,
-            brokers: vec![*broker],
-            how: CopyLossCause::Skipped,
-            left: holders(replayed, partition, at, step),
-        })
-    };
-    let hosts = replayed.config().placed(partition).hosts.iter();
-    hosts.filter_map(first_gap).collect()
+    let mut skipped: Vec<Gone> = Vec::new();
+    replayed.walk(1..=replayed.last(), |replayed, step, _| {
+        for broker in &replayed.config().placed(partition).hosts {
+            let passes = match replayed.change(step, Slot::Log(*broker, partition)) {
+                Some((Value::Log(before), Value::Log(after))) => before.end() <= at.0 && is_in_gap(after, at.0),
+                Some(_) | None => false,
+            };
+            if passes && skipped.iter().all(|known| known.brokers != [*broker]) {
+                skipped.push(Gone {
+                    step: step.number,
+                    brokers: vec![*broker],
+                    how: CopyLossCause::Skipped,
+                    left: holders(replayed, partition, at, step.number),
+                });
+            }
+        }
+    });
+    skipped
 }
 
 fn gone(
@@ -329,7 +334,7 @@ fn gone(
     is_harmed: bool,
 ) -> Vec<Gone> {
     let mut gone: Vec<Gone> = Vec::new();
-    for step in &replayed.steps()[promised..] {
+    replayed.walk(promised + 1..=replayed.last(), |replayed, step, _| {
         let left = holders(replayed, partition, at, step.number);
         for broker in holders(replayed, partition, at, step.number - 1) {
             if left.contains(&broker) {
@@ -353,7 +358,7 @@ fn gone(
                 }),
             }
         }
-    }
+    });
     gone
 }
 
@@ -405,9 +410,14 @@ fn passed_by(
     if !candidates(replayed, partition, at, replayed.last()).is_empty() {
         return None;
     }
-    let last = (promised..replayed.last())
-        .rev()
-        .find(|after| !candidates(replayed, partition, at, *after).is_empty())?;
+    let mut last = None;
+    replayed.walk(promised + 1..=replayed.last(), |replayed, step, _| {
+        let before = step.number - 1;
+        if !candidates(replayed, partition, at, before).is_empty() {
+            last = Some(before);
+        }
+    });
+    let last = last?;
     let stranded = holders(replayed, partition, at, last + 1).into_iter();
     let stranded = stranded.map(|broker| UnelectableCopy {
         broker,
@@ -428,7 +438,7 @@ fn sealed(
     promised: usize,
 ) -> Option<FinalElection> {
     let mut sealed = None;
-    for step in &replayed.steps()[promised..] {
+    replayed.walk(promised + 1..=replayed.last(), |replayed, step, _| {
         let known = partition_state(replayed, partition, step.number - 1).map(|state| state.leader_epoch);
         for (_, fact) in step.facts() {
             let Fact::Decided {
@@ -451,8 +461,8 @@ fn sealed(
                 choice: *choice,
             };
             let has_it = holders(replayed, partition, at, step.number).contains(leader);
-            sealed = if has_it { None } else { sealed.or(Some(found)) };
+            sealed = if has_it { None } else { sealed.take().or(Some(found)) };
         }
-    }
+    });
     sealed
 }

@@ -110,9 +110,8 @@ const COMMITTED_FIELDS: usize = 3;
 /// Fails if the path does not exist in this scenario. The error names the unknown part and the valid values.
 pub fn why(replayed: &ReplayedTrace<'_>, causality: &Causality, path: &str) -> Result<Why, PathError> {
     let parsed = parse(replayed, path)?;
-    let texts: Vec<String> = (0..=replayed.last())
-        .map(|after| parsed.read(replayed, after))
-        .collect();
+    let mut texts = vec![parsed.read(replayed, 0)];
+    replayed.walk(1..=replayed.last(), |replayed, step, _| texts.push(parsed.read(replayed, step.number)));
     let writer = (1..=replayed.last()).rev().find(|step| texts[*step] != texts[step - 1]);
     let mut seen = BTreeSet::new();
     Ok(Why {

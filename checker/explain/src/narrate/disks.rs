@@ -80,7 +80,7 @@ pub(super) fn of_step(step: &Step) -> Option<&'static str> {
         | Event::KillAndDisk(broker, DiskEvent::Replica(partition, _)),
     ) = step.action
     {
-        let is_unchanged = !step.touched.is_empty() && step.change(Slot::Log(broker, partition)).is_none();
+        let is_unchanged = !step.touched.is_empty() && !step.changes(Slot::Log(broker, partition));
         return is_unchanged.then_some("this changes no file");
     }
     match step.received()?.2 {

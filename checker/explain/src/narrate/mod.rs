@@ -22,7 +22,7 @@ pub use changes::{Line, Subject, decision, metadata_change, stage};
 pub use logs::{LogsView, Mark, PartitionLogs, ReplicaLog};
 pub use notes::{Note, notes};
 pub use page::{Diff, Entry, Glyphs, Layout, Messages, entry, page};
-pub use replayed::{ReplayedTrace, SlotChange, Step, Stuck};
+pub use replayed::{ReplayedTrace, Step, Stuck};
 pub use sentence::{sentence, short};
 
 pub(crate) use changes::{in_flight, work};

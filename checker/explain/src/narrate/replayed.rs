@@ -1,8 +1,8 @@
 //! A replayed trace with the effects of each step, for narration, causality and explanation.
 
 use std::fmt;
-use std::ops::RangeInclusive;
-use std::sync::Arc;
+use std::ops::{Range, RangeInclusive};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use models::config::Config;
 use models::fact::Fact;
@@ -14,16 +14,8 @@ use models::{Kafka, World};
 use sim_core::trace::{Decision, ReplayMismatch, deed, perform};
 use sim_core::{Action, Choice, Digest, Input, Op, Scratch};
 
-/// Value of a slot before and after a step that changed it. In an [outline](ReplayedTrace::outline), both are placeholders.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct SlotChange {
-    /// The changed slot.
-    pub slot: Slot,
-    /// Value before the step.
-    pub before: Value,
-    /// Value after the step.
-    pub after: Value,
-}
+/// A trace keeps so many whole states. Any other one is replayed from the last of them before it.
+const CHECKPOINTS: usize = 16;
 
 /// A replayed decision with its effects.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -39,8 +31,8 @@ pub struct Step {
     pub ops: Vec<(Slot, Op<Kafka>)>,
     /// Slots that were read, written or operated on, ascending.
     pub touched: Vec<Slot>,
-    /// Slots whose value changed, ascending.
-    pub changed: Vec<SlotChange>,
+    /// Slots whose value changed, ascending. Any fact counts as a change of the ledger.
+    pub changed: Vec<Slot>,
     /// Timers that were armed.
     pub armed: Vec<(Node, Timer)>,
     /// Digest of the step's effects, as recorded in a trace.
@@ -88,17 +80,16 @@ impl Step {
         })
     }
 
-    /// Returns the change of this slot, if it changed.
-    pub fn change(&self, slot: Slot) -> Option<&SlotChange> {
-        let at = self.changed.binary_search_by_key(&slot, |change| change.slot).ok()?;
-        Some(&self.changed[at])
+    /// Whether the step changed the value of this slot.
+    pub fn changes(&self, slot: Slot) -> bool {
+        self.changed.binary_search(&slot).is_ok()
     }
 
     /// Whether the step changed only queues and the ledger.
     pub fn is_idle(&self) -> bool {
         self.changed
             .iter()
-            .all(|change| matches!(change.slot, Slot::Queue(..) | Slot::Ledger))
+            .all(|slot| matches!(slot, Slot::Queue(..) | Slot::Ledger))
     }
 
     /// Whether the step is external: it spent a fault of the budget, or it is an environment event such as a restart or
@@ -128,6 +119,9 @@ impl fmt::Display for Stuck {
 impl std::error::Error for Stuck {}
 
 /// A replayed trace: the initial state, the decisions, and the effects of each decision.
+///
+/// Copies of growing logs would take memory in the square of the number of steps. So a value is copied only when somebody asks for it, and
+/// whoever reads all steps uses [`ReplayedTrace::walk`], which copies none.
 #[derive(Clone, Debug)]
 pub struct ReplayedTrace<'c> {
     config: &'c Config,
@@ -143,16 +137,12 @@ struct ReplayedSteps {
     initial: Vec<Value>,
     decisions: Vec<Decision<Kafka>>,
     steps: Vec<Step>,
-    /// For each slot, the steps that changed it, with the place of the change in the step.
-    changes: Vec<Vec<(usize, usize)>>,
-    values: Values,
-}
-
-/// Whether the steps have copies of the values that they change.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Values {
-    Kept,
-    Omitted,
+    /// For each slot, the steps that changed it, with the new value if somebody has asked for it.
+    changes: Vec<Vec<(usize, OnceLock<Box<Value>>)>>,
+    /// Numbers of steps, each with the state after it.
+    checkpoints: Vec<(usize, Vec<Value>)>,
+    /// The last state that was replayed for a value. The next question is mostly about a step soon after it.
+    cursor: Mutex<Option<(usize, Vec<Value>)>>,
 }
 
 /// The number of a step, with the values of all slots before and after it.
@@ -169,37 +159,23 @@ impl<'c> ReplayedTrace<'c> {
     /// # Errors
     /// Fails at the first decision that is not possible or has other choices.
     pub fn of(config: &'c Config, initial: &[Value], decisions: &[Decision<Kafka>]) -> Result<Self, Stuck> {
-        Self::replayed(config, initial, decisions, Values::Kept)
-    }
-
-    /// Like [`ReplayedTrace::of`], but copies no values. Only [`ReplayedTrace::walk`] provides them, for one step at a time.
-    ///
-    /// Copies of growing logs take time and memory in the square of the number of steps. An outline is linear.
-    ///
-    /// # Errors
-    /// Fails at the first decision that is not possible or has other choices.
-    pub fn outline(config: &'c Config, initial: &[Value], decisions: &[Decision<Kafka>]) -> Result<Self, Stuck> {
-        Self::replayed(config, initial, decisions, Values::Omitted)
-    }
-
-    fn replayed(
-        config: &'c Config,
-        initial: &[Value],
-        decisions: &[Decision<Kafka>],
-        values: Values,
-    ) -> Result<Self, Stuck> {
         let mut after = World::new(config);
         after.set_values(initial.to_vec());
         let mut before = after.clone();
         let mut scratch = Scratch::default();
         let mut steps = Vec::with_capacity(decisions.len());
         let mut changes = vec![Vec::new(); initial.len()];
+        let mut checkpoints = Vec::new();
+        let interval = decisions.len().div_ceil(CHECKPOINTS).max(CHECKPOINTS);
         for (number, decision) in (1..).zip(decisions) {
             let stuck = |misfit| Stuck { step: number, misfit };
-            let step = take_step((&before, &mut after), number, decision, &mut scratch, values).map_err(stuck)?;
+            let step = take_step((&before, &mut after), number, decision, &mut scratch).map_err(stuck)?;
             perform(&mut before, decision, &mut scratch).map_err(stuck)?;
-            for (place, change) in step.changed.iter().enumerate() {
-                changes[after.index(change.slot)].push((number, place));
+            for slot in &step.changed {
+                changes[after.index(*slot)].push((number, OnceLock::new()));
+            }
+            if number % interval == 0 {
+                checkpoints.push((number, after.values().to_vec()));
             }
             steps.push(step);
         }
@@ -209,7 +185,8 @@ impl<'c> ReplayedTrace<'c> {
             decisions: decisions.to_vec(),
             steps,
             changes,
-            values,
+            checkpoints,
+            cursor: Mutex::new(Some((decisions.len(), after.into_values()))),
         };
         Ok(Self {
             config,
@@ -246,9 +223,6 @@ impl<'c> ReplayedTrace<'c> {
     }
 
     /// Returns the value of a slot after `after` steps. Returns `None` if the scenario has no such slot.
-    ///
-    /// # Panics
-    /// If an outline is asked for a changed value, except just before or after the step that [`ReplayedTrace::walk`] visits.
     pub fn value(&self, slot: Slot, after: usize) -> Option<&Value> {
         let story = &*self.story;
         let place = story.slots.binary_search(&slot).ok()?;
@@ -259,44 +233,62 @@ impl<'c> ReplayedTrace<'c> {
         }
         let changes = &story.changes[place];
         let earlier = changes.partition_point(|(step, _)| *step <= after);
-        let Some((step, change)) = earlier.checked_sub(1).map(|last| changes[last]) else {
+        let Some((step, value)) = earlier.checked_sub(1).map(|last| &changes[last]) else {
             return Some(&story.initial[place]);
         };
-        assert_eq!(story.values, Values::Kept, "an outline has values only during a walk");
-        Some(&story.steps[step - 1].changed[change].after)
+        let next_change = changes.get(earlier).map_or(usize::MAX, |(next, _)| *next);
+        Some(value.get_or_init(|| Box::new(self.replay_value(place, *step..next_change))))
+    }
+
+    /// Returns the value that a slot has after each of these steps.
+    fn replay_value(&self, place: usize, steps: Range<usize>) -> Value {
+        let mut cursor = self.story.cursor.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((number, values)) = &*cursor
+            && steps.contains(number)
+        {
+            return values[place].clone();
+        }
+        let world = self.replay_to(steps.start, cursor.take());
+        let value = world.values()[place].clone();
+        *cursor = Some((steps.start, world.into_values()));
+        value
+    }
+
+    /// Returns the world after `after` steps. It begins with the known state, if no checkpoint is nearer.
+    fn replay_to(&self, after: usize, known: Option<(usize, Vec<Value>)>) -> World<'c> {
+        let checkpoint = self.story.checkpoints.iter().rfind(|(number, _)| *number <= after);
+        let (first, values) = checkpoint.map_or((0, self.initial()), |(number, values)| (*number, values));
+        let nearer = known.filter(|(number, _)| (first..=after).contains(number));
+        let (first, values) = nearer.unwrap_or_else(|| (first, values.to_vec()));
+
+        let mut world = World::new(self.config);
+        world.set_values(values);
+        let mut scratch = Scratch::default();
+        for decision in self.decisions().iter().take(after).skip(first) {
+            repeat(&mut world, decision, &mut scratch);
+        }
+        world
     }
 
     /// Returns the values of a slot before and after a step, if the step changed it.
     pub(crate) fn change(&self, step: &Step, slot: Slot) -> Option<(&Value, &Value)> {
-        step.change(slot)?;
+        if !step.changes(slot) {
+            return None;
+        }
         self.value(slot, step.number - 1).zip(self.value(slot, step.number))
     }
 
     /// Returns the slots that a step changed, with their values before and after it.
     pub fn changes(&self, step: &Step) -> impl Iterator<Item = (Slot, &Value, &Value)> {
-        step.changed.iter().filter_map(|change| {
-            let (before, after) = self.change(step, change.slot)?;
-            Some((change.slot, before, after))
+        step.changed.iter().filter_map(|slot| {
+            let (before, after) = self.change(step, *slot)?;
+            Some((*slot, before, after))
         })
     }
 
     /// Returns the world after `after` steps.
     pub fn world_after(&self, after: usize) -> World<'c> {
-        let mut world = World::new(self.config);
-        if self.story.values == Values::Omitted {
-            world.set_values(self.initial().to_vec());
-            let mut scratch = Scratch::default();
-            let earlier = self.decisions().iter().take(after);
-            earlier.for_each(|decision| repeat(&mut world, decision, &mut scratch));
-            return world;
-        }
-        let value = |slot: &Slot| {
-            self.value(*slot, after)
-                .expect("the scenario lays out this slot")
-                .clone()
-        };
-        world.set_values(self.story.slots.iter().map(value).collect());
-        world
+        self.replay_to(after, None)
     }
 
     /// Visits the steps with these numbers in order. `visit` gets a replayed trace that has the values before and after the step,
@@ -339,7 +331,6 @@ fn take_step(
     number: usize,
     decision: &Decision<Kafka>,
     scratch: &mut Scratch<Kafka>,
-    values: Values,
 ) -> Result<Step, ReplayMismatch> {
     let offer = world.find(&decision.action);
     perform(world, decision, scratch)?;
@@ -347,19 +338,12 @@ fn take_step(
     places.sort_unstable();
     places.dedup();
     let slots = world.slots();
-    let kept = |value: &Value| match values {
-        Values::Kept => value.clone(),
-        Values::Omitted => Value::Lent,
+    let is_changed = |place: &&usize| match (&before.values()[**place], &world.values()[**place]) {
+        (Value::Log(before), Value::Log(after)) => !after.is_same_as(before),
+        (Value::Ledger(_), _) => true,
+        (before, after) => before != after,
     };
-    let changed = places.iter().filter_map(|place| {
-        let (before, after) = (&before.values()[*place], &world.values()[*place]);
-        (before != after).then(|| SlotChange {
-            slot: slots[*place],
-            before: kept(before),
-            after: kept(after),
-        })
-    });
-    let mut changed: Vec<SlotChange> = changed.collect();
+    let mut changed: Vec<Slot> = places.iter().filter(is_changed).map(|place| slots[*place]).collect();
     changed.shrink_to_fit();
     Ok(Step {
         number,

@@ -33,7 +33,7 @@ pub fn run(call: &mut Call<'_>, args: &Export) -> CommandResult {
 }
 
 fn shell_script(opened: &LoadedTrace) -> Result<String, CallError> {
-    let script = real::script::of_trace(&opened.name, &opened.trace.scenario, &opened.outline()?);
+    let script = real::script::of_trace(&opened.name, &opened.trace.scenario, &opened.replayed()?);
     script.ok_or_else(|| {
         CallError::usage("no Kafka tool repeats the requests of the members and producers of this trace")
             .help("`--to rust-test` and the diagrams work for it")
@@ -45,7 +45,7 @@ fn animated_svg(opened: &LoadedTrace, language: &'static str) -> Result<String, 
     let replayed = if opened.trace.header.violated.is_some() {
         opened.replayed()?
     } else {
-        opened.outline()?
+        opened.replayed()?
     };
     let causality = Causality::of(&replayed);
     let explanation = opened.explanation(&replayed, &causality);
@@ -55,7 +55,7 @@ fn animated_svg(opened: &LoadedTrace, language: &'static str) -> Result<String, 
 
 /// Returns the steps and messages of a trace, without states and explanation.
 fn diagram(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
-    let replayed = opened.outline()?;
+    let replayed = opened.replayed()?;
     let causality = Causality::of(&replayed);
     Ok(page::report::diagram(&trace_input(opened, &replayed, &causality)))
 }

@@ -64,7 +64,7 @@ pub fn run(call: &mut Call<'_>, args: &Replay) -> CommandResult {
         opened = opened.whole()?;
         print_note(call, &opened);
     }
-    let replayed_trace = opened.outline()?;
+    let replayed_trace = opened.replayed()?;
     let shown = step_selection(args, (from, to), &only);
     match args.onward {
         None if story::is_wanted(call, args) && story::print(call, args, &opened, &replayed_trace)? => {}
@@ -107,7 +107,7 @@ fn run_window(call: &mut Call<'_>, args: &Replay) -> CommandResult {
         Some(followed) => StepFilter::following(followed),
         None => StepFilter::parse(&args.only)?,
     };
-    let replayed_trace = opened.outline()?;
+    let replayed_trace = opened.replayed()?;
     print(
         call,
         &opened,

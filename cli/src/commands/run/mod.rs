@@ -193,7 +193,7 @@ fn shown(table: Table) -> ShellOutput {
 
 fn history(played: &Played) -> Result<History, CallError> {
     let initial = played.built.initial().into_values();
-    let replayed_trace = ReplayedTrace::outline(&played.built.config, &initial, &played.decisions);
+    let replayed_trace = ReplayedTrace::of(&played.built.config, &initial, &played.decisions);
     let replayed_trace = replayed_trace.map_err(|stuck| Diagnostic::error(Kind::Internal, stuck.to_string()))?;
     Ok(History::of(&replayed_trace, replayed_trace.last()).beside(&played.irregularities))
 }

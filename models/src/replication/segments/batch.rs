@@ -1,5 +1,6 @@
 //! Batches as they are stored, with their sizes.
 
+use crate::terms::ids::RecordId;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -52,6 +53,11 @@ fn varint(number: i64) -> u64 {
 pub fn record_bytes(number: i64, key: Option<&str>, value: Option<&str>) -> u64 {
     let length = |text: Option<&str>| text.map(|text| text.len() as u64);
     bytes_of(number, length(key), length(value))
+}
+
+/// Returns the bytes of a record without a key, whose value is its name.
+pub fn named_record_bytes(number: i64, record: RecordId) -> u64 {
+    bytes_of(number, None, Some(record.name_length() as u64))
 }
 
 /// Returns the bytes of a record, whose key and value have these lengths.

@@ -24,7 +24,7 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 
-pub use batch::{BATCH_BYTES, MARKER, StoredBatch, StoredRecord, record_bytes};
+pub use batch::{BATCH_BYTES, MARKER, StoredBatch, StoredRecord, named_record_bytes, record_bytes};
 pub use retention::{Bounds, NewStart};
 pub use scheduler::{Cleaned, Intervals, LogScheduler, Needs, Standing, Task};
 pub use segment::{ActiveSegment, Segment};

@@ -86,6 +86,9 @@ impl Producers {
                     }
                 }
             }
+            if self.awaited.is_empty() {
+                continue;
+            }
             for (record, result) in results_of(core.timed.world.config(), op) {
                 if let Some(ticket) = self.awaited.remove(&record) {
                     self.result_times.insert(ticket, now);

@@ -159,9 +159,12 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
 
     fn note_written(&mut self) {
         let timed = &self.core.timed;
-        let slots = timed.scratch.written.iter().map(|place| timed.world.slots()[*place]);
-        self.written
-            .extend(slots.filter(|slot| matches!(slot, Slot::Log(..) | Slot::Client(_))));
+        for place in &timed.scratch.written {
+            let slot = &timed.world.slots()[*place];
+            if matches!(slot, Slot::Log(..) | Slot::Client(_)) && self.written.last() != Some(slot) {
+                self.written.push(*slot);
+            }
+        }
         // A caller that takes single steps never lets the workload look.
         if self.written.len() > 2 * timed.world.slots().len() {
             self.written.sort_unstable();

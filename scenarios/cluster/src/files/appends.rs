@@ -156,7 +156,8 @@ impl LogManager<'_, '_> {
         let unmeasured = if known.is_some() { first_new } else { base };
         let mut active = known.unwrap_or_else(|| ActiveSegment::new(base.0.into(), &settings));
         let mut rolled = Vec::new();
-        for batch in &log.batches()[log.batches().partition_point(|batch| batch.base < unmeasured)..] {
+        let count = log.batches().iter().rev().take_while(|batch| batch.base >= unmeasured).count();
+        for batch in &log.batches()[log.batches().len() - count..] {
             let Some(bytes) = self.stored_bytes(place, batch) else {
                 continue;
             };

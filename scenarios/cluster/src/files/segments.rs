@@ -9,6 +9,7 @@ use models::state::log::Log;
 use models::terms::Batch;
 use models::terms::disks::LogCommand;
 use models::terms::ids::{BrokerId, LeaderEpoch, Offset, Partition, RecordId};
+use rustc_hash::FxHashMap;
 use sim_core::Instant;
 
 use crate::context::Core;
@@ -94,7 +95,7 @@ pub(super) struct Tracked {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Files {
     pub(super) replicas: BTreeMap<Place, Replica>,
-    pub(super) tracked: BTreeMap<Place, Tracked>,
+    pub(super) tracked: FxHashMap<Place, Tracked>,
     /// The compacted batches in the last response to each follower.
     pub(super) sent: BTreeMap<Place, Compacted>,
     /// The commands that follow from the last step.
@@ -102,7 +103,7 @@ pub(crate) struct Files {
     /// The settings of partitions, with the number of changes of all settings at the time of reading them.
     settings: BTreeMap<Partition, (u64, Arc<LogSettings>)>,
     /// The time at which the first record of each batch was appended.
-    pub(super) times: BTreeMap<RecordId, i64>,
+    pub(super) times: FxHashMap<RecordId, i64>,
     /// The timers of retention and compaction of each process that runs.
     pub(super) timers: BTreeMap<BrokerId, LogScheduler>,
     /// The next run of the tasks of tiered storage.

@@ -36,7 +36,7 @@ impl Appends {
         if end < from {
             self.recent.iter_mut().for_each(|(first, _)| *first = end.min(*first));
         } else if end > from && self.recent.back().is_none_or(|(_, time)| *time + RESOLUTION < now) {
-            self.recent.retain(|(_, time)| is_dirty(*time, now));
+            while self.recent.pop_front_if(|(_, time)| !is_dirty(*time, now)).is_some() {}
             self.recent.push_back((from, now));
         }
     }

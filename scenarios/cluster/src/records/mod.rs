@@ -9,7 +9,7 @@ use models::World;
 use models::coordinator::TxnResult;
 use models::coordinator::txn::{Marker, Producer};
 use models::decisions::sequence::Numbered;
-use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, record_bytes};
+use models::replication::segments::{BATCH_BYTES, StoredBatch, StoredRecord, named_record_bytes, record_bytes};
 use models::terms::ids::{ClientId, LeaderEpoch, Offset, RecordId};
 use models::terms::{Batch, Header, Stamp};
 use sim_core::Instant;
@@ -224,7 +224,7 @@ impl Records {
         }
         let bytes = |(number, record): (i64, &RecordId)| match self.content(*record) {
             Some(content) => record_bytes(number, content.key.as_deref(), content.value.as_deref()),
-            None => record_bytes(number, None, Some(&record.to_string())),
+            None => named_record_bytes(number, *record),
         };
         BATCH_BYTES + (0..).zip(&batch.records).map(bytes).sum::<u64>()
     }
