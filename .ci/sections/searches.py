@@ -81,6 +81,15 @@ def every_fault_without_epochs(run: Run) -> None:
     sample(run, ROOT / "scenarios" / "worlds" / "every-fault-kraft.ron", 1_600_000, "--sampler", "pct", "--fail-on", "bug", *NO_EPOCHS)
 
 
+def long_runs(run: Run) -> None:
+    for release in ("4.4", "zk-3.9"):
+        limit: list[Word] = ["--for", "1h", "--runs", run.scaled(100)]
+        answer = search(run, "explore", *limit, "--release", release, "--fail-on", "new")
+        if answer.has_exit():
+            kinds = "; ".join(finding["kind"] for finding in answer.json["findings"])
+            run.say(f"  {answer.json['acknowledged']:,} records in {answer.json['seconds'] // 3600} hours; known: {kinds or '-'}")
+
+
 # ---- Scripts
 
 

@@ -36,6 +36,7 @@ IN_NONE = {
     "overflow-checks": "it compiles the workspace once more, and takes longer than a whole .ci/run may",
     "fixed-steps": "in a share, `slow-tests` runs its test with a sample of the bugs",
     "library-page": "it compiles the model once more",
+    "long-runs": "it is there for the new seeds of each day, and the ordinary tests have fixed ones",
     "ask-wasm": "it compiles the model once more",
     "page-times": "it has limits of wall time",
     "client-suites": REAL_TIME,

@@ -128,6 +128,7 @@ SECTIONS = [
         "controls",
         [
             Part("every-fault", "the newest rules hold for 1,600,000 runs in each world with every fault", searches.every_fault),
+            Part("long-runs", "100 drawn clusters of each control plane have only known damage in an hour", searches.long_runs),
             Part("survives", "each row of docs/survives.md is computed again", searches.survives, daily_size=2),
             Part("presets", "an exhaustive search of the smallest world under each preset", searches.presets),
         ],

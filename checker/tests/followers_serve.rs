@@ -21,6 +21,7 @@ const WRITE: Action<models::Kafka> = Action::Command(Node::Client(ClientId(0)), 
 /// Brokers 2 and 3 are near the reader; leader 1 is not.
 fn config() -> Config {
     let mut config = Config::small(Features::KRAFT_4_3, 3, 2);
+    config.racks = [2, 3].map(|id| (BrokerId(id), "near".into())).into();
     config.clients.push(ClientConfig {
         name: "reader".into(),
         kind: ClientKind::Consumer(ConsumerConfig {

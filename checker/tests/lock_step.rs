@@ -117,6 +117,7 @@ fn config_with_reader(ignored_offsets_resent: Switch) -> Config {
             nearby: [THREE].into_iter().collect(),
         }),
     });
+    config.racks = [(THREE, "near".into())].into();
     config
 }
 

@@ -877,6 +877,7 @@ fn reads_catch_up_fails_while_a_consumer_is_sent_to_a_dead_broker() {
             panic!("the second client reads")
         };
         consumer.nearby = ids(&[3]);
+        config.racks = [(BrokerId(3), "near".into())].into();
         let mut world = settled(&config);
         for action in [
             Action::Command(PRODUCER, Command::SendNext),

@@ -57,6 +57,7 @@ mod lessons;
 mod limits;
 mod live;
 mod log_files;
+mod long_runs;
 mod look;
 mod losses;
 mod merge;

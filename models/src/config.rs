@@ -640,9 +640,9 @@ impl Config {
         }
     }
 
-    /// Whether any client may be redirected to a follower.
+    /// Whether any client may be redirected to a follower in its rack.
     pub fn has_redirects(&self) -> bool {
-        self.client_ids().any(|client| !self.nearby(client).is_empty())
+        !self.racks.is_empty() && self.client_ids().any(|client| !self.nearby(client).is_empty())
     }
 
     /// Returns the ids of the records in the workload of a client. Ids are unique across clients.

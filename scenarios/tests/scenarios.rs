@@ -22,6 +22,7 @@ mod idle_records;
 mod known;
 mod lab_questions;
 mod labs;
+mod long_runs;
 mod one_model;
 mod pasted;
 mod player;

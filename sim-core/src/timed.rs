@@ -127,6 +127,11 @@ impl<'m, M: Model> Timed<'m, M> {
         timed
     }
 
+    /// Draws the latencies from now on with another seed.
+    pub fn reseed(&mut self, seed: u64) {
+        self.network = Stream::new(seed, Purpose::Network);
+    }
+
     /// Moves the world to a larger configuration (`World::grow`). The clock, the agenda and all messages in flight stay.
     pub fn grow(&mut self, larger: Shared<'m, M::Config>)
     where
@@ -401,15 +406,24 @@ impl<'m, M: Model> Timed<'m, M> {
 
     /// Schedules the messages and timers of the last action, and stores its moments.
     fn account(&mut self) {
-        let scratch = core::mem::take(&mut self.scratch);
-        for (slot, op) in &scratch.ops {
+        let ops = core::mem::take(&mut self.scratch.ops);
+        for (slot, op) in &ops {
             self.follow(*slot, op);
         }
-        for (node, moment, since) in &scratch.stamped {
+        self.scratch.ops = ops;
+        if self.scratch.stamped.is_empty() && self.scratch.armed.is_empty() {
+            return;
+        }
+
+        let (stamped, armed) = (
+            core::mem::take(&mut self.scratch.stamped),
+            core::mem::take(&mut self.scratch.armed),
+        );
+        for (node, moment, since) in &stamped {
             let at = self.resolve(*node, *since);
             self.moments.insert((*node, *moment), at);
         }
-        for (node, timer, since) in &scratch.armed {
+        for (node, timer, since) in &armed {
             match since {
                 Since::Now | Since::Moment(_) => {
                     let start = self.resolve(*node, *since);
@@ -422,7 +436,7 @@ impl<'m, M: Model> Timed<'m, M> {
                 }
             }
         }
-        self.scratch = scratch;
+        (self.scratch.stamped, self.scratch.armed) = (stamped, armed);
     }
 
     fn resolve(&self, node: M::Node, since: Since<M>) -> Instant {

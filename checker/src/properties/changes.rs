@@ -55,7 +55,8 @@ pub enum Standing {
     Holds,
     /// The instance does not apply. That stays so while the logs of its partition only grow.
     Dormant,
-    Fails,
+    /// It has failed, or has no monitor.
+    Unknown,
 }
 
 /// An instance of a property with its memory, as it follows one run.
@@ -98,7 +99,7 @@ impl<P: Incremental> Monitor for MonitorOf<P> {
         }
         match P::check_changes(config, at, offsets.unwrap_or(ALL_OFFSETS), &mut self.memory) {
             Ok(()) => Standing::Holds,
-            Err(_) => Standing::Fails,
+            Err(_) => Standing::Unknown,
         }
     }
 

@@ -131,12 +131,7 @@ fn classes_data(
 
 /// Replays and explains a trace, and returns its data for the page.
 fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
-    // An explanation looks back at the values of all steps.
-    let replayed = if opened.trace.header.violated.is_some() || opened.followed().is_some() {
-        opened.replayed()?
-    } else {
-        opened.replayed()?
-    };
+    let replayed = opened.replayed()?;
     let causality = Causality::of(&replayed);
     let counterfactuals = CounterfactualInput {
         skipped_steps: opened.extent.as_ref().map_or(0, |extent| extent.skipped),
@@ -155,6 +150,7 @@ fn trace_data(opened: &LoadedTrace) -> Result<data::Trace, CallError> {
     let answer = heading.into_iter().flatten().map(label_and_text);
     Ok(data::Trace {
         answer: answer.collect(),
+        timeline: sim_cluster::play::timeline(&opened.trace),
         ..explained_trace(&trace_input(opened, &replayed, &causality), analysis)
     })
 }

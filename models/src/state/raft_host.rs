@@ -18,6 +18,7 @@ use crate::consensus::raft::rules::VoterIdentity;
 use crate::consensus::raft::{self, Log};
 use crate::message::{Msg, Standing};
 use crate::metadata::Cluster;
+use crate::state::sums::Derived;
 use crate::terms::ids::{BrokerEpoch, BrokerId, Offset, Partition};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
 use crate::terms::{Mark, Silence, Timer};
@@ -48,6 +49,17 @@ pub struct RaftManager {
     pub(crate) patience: u8,
     /// The installed release.
     pub host: Host,
+    /// With a clock: the metadata that its broker has read at its last start.
+    #[serde(skip)]
+    pub(crate) last_read: Derived<Option<Box<ReadMetadata>>>,
+}
+
+/// The metadata that the entries below `end` describe. That holds while the log has this number of rewrites.
+#[derive(Clone, Debug)]
+pub(crate) struct ReadMetadata {
+    pub(crate) rewrites: u32,
+    pub(crate) end: Offset,
+    pub(crate) cluster: Cluster,
 }
 
 /// Whether a broker has received its first metadata since its start. Kafka: `BrokerMetadataPublisher.firstPublish`.

@@ -69,6 +69,7 @@ fn widen(config: &Config, value: &mut Value) {
         Value::Ledger(ledger) => ledger.widen(config),
         Value::ZooKeeper(tree) => tree.widen(config),
         Value::ZkServer(server) => server.tree.widen(config),
+        Value::RaftManager(manager) => manager.last_read.0 = None,
         Value::Committed(committed) => committed.cluster.widen(config),
         Value::MigrationStatus(status) => status.cluster.widen(config),
         Value::MigrationDriver(driver) => driver

@@ -8,6 +8,7 @@ import { highlight, stepList } from "./steps.js";
 import { otherRules, panel, story } from "./panel.js";
 import { showPictures } from "./pictures.js";
 import { table, tabsOf } from "./tables.js";
+import { overTime } from "./timeline.js";
 
 /** Number of steps from which quiet steps are hidden at first. */
 const MANY_STEPS = 30;
@@ -220,6 +221,7 @@ function render() {
   renderControls();
   renderNotices();
   renderPlayer();
+  show("timeline", trace.timeline && overTime(trace.timeline));
   show("rules", otherRules(trace, openBranch));
   show("course", stepList(trace, course, rows, go));
   show("story", story(trace, go));

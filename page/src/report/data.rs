@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use checker::properties;
 use serde::Serialize;
 use serde_json::Value as Json;
+use sim_cluster::Timeline;
 use sim_formats::trace::Violated;
 
 use crate::viewer::Film;
@@ -57,6 +58,9 @@ pub struct Trace {
     /// The first difference between the trace and this build. Later steps have only their recorded text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub differs: Option<String>,
+    /// The run over time, if it had a clock.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub timeline: Option<Timeline>,
     /// Data that a limit kept out of the page.
     pub left_out: Vec<LeftOut>,
 }

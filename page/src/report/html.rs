@@ -10,7 +10,7 @@ use crate::lesson::Lesson;
 const INERT: &str = "script-src 'unsafe-inline'; form-action 'none'";
 
 /// The modules of the program. Each one imports only earlier ones.
-const MODULES: [&str; 10] = [
+const MODULES: [&str; 11] = [
     DOM,
     VIEWER[2],
     include_str!("../../assets/report/words.js"),
@@ -20,6 +20,7 @@ const MODULES: [&str; 10] = [
     include_str!("../../assets/report/pictures.js"),
     include_str!("../../assets/report/panel.js"),
     include_str!("../../assets/report/tables.js"),
+    include_str!("../../assets/report/timeline.js"),
     include_str!("../../assets/report/main.js"),
 ];
 

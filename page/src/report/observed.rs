@@ -78,6 +78,7 @@ pub fn observed_trace(input: ObservedInput<'_>) -> Trace {
         film,
         differs: None,
         answer: Vec::new(),
+        timeline: None,
         left_out: is_cut_short.then_some(LeftOut::EarlyPictures).into_iter().collect(),
     }
 }

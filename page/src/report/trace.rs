@@ -96,6 +96,7 @@ fn convert(input: &TraceInput<'_, '_>, tracker: Option<CellTracker>, analysis: &
         film,
         differs: input.difference.clone(),
         answer: Vec::new(),
+        timeline: None,
         left_out,
     }
 }

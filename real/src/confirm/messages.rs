@@ -117,8 +117,7 @@ impl Planner {
     fn repeat_dropped_fetch(&mut self, model: ModelState<'_, '_>, step: &Step, link: Link) {
         let (follower, _, partition) = link;
         let old_log = model.at(model.number - 1).stored_log(follower, partition);
-        let fills_log =
-            old_log.is_some_and(|it| it.end().0 == 0) && step.changes(Slot::Log(follower, partition));
+        let fills_log = old_log.is_some_and(|it| it.end().0 == 0) && step.changes(Slot::Log(follower, partition));
         let image = model.image(follower);
         let Some(state) = image.partition(partition).filter(|_| fills_log && self.is_before_4_0) else {
             return;

@@ -479,11 +479,7 @@ impl Planner {
 
     fn step(&mut self, model: ModelState<'_, '_>, step: &narrate::Step) -> Result<(), String> {
         self.metadata.push(model.cluster().clone());
-        if step
-            .changed
-            .iter()
-            .any(|slot| model.has_interrupted_thread(*slot))
-        {
+        if step.changed.iter().any(|slot| model.has_interrupted_thread(*slot)) {
             return Err(
                 "a thread of the broker stops halfway through this step, which cannot be forced from outside"
                     .to_owned(),

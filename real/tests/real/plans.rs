@@ -34,10 +34,7 @@ fn plan_with(text: &str, last: Option<usize>, actions: &[Action<models::Kafka>])
         violated.step = decisions.len();
     }
     let initial = built.initial().into_values();
-    Plan::of(
-        &trace,
-        &ReplayedTrace::of(&built.config, &initial, &decisions).unwrap(),
-    )
+    Plan::of(&trace, &ReplayedTrace::of(&built.config, &initial, &decisions).unwrap())
 }
 
 pub fn finding(name: &str) -> Plan {

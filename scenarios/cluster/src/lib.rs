@@ -77,8 +77,8 @@ pub use execution::NotModelled;
 pub use files::{BatchLayout, FolderKind, LogManager, SegmentLayout};
 pub use intervention::{Intervention, InterventionKind};
 pub use journal::{
-    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, IsStopped, Journal, LostMajority, Outage, Tally,
-    VIOLATED, Watched, without_client,
+    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, IsStopped, Journal, LostMajority, Outage, Period,
+    Tally, Timeline, VIOLATED, Watched, without_client,
 };
 pub use operator::timed_out;
 pub use processes::ProcessState;

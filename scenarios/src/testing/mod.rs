@@ -107,5 +107,9 @@ macro_rules! replay_all {
 #[doc = include_str!("../../../docs/library.md")]
 struct LibraryPage;
 
+#[cfg(doctest)]
+#[doc = include_str!("../../../docs/long-runs.md")]
+struct LongRunsPage;
+
 #[cfg(test)]
 mod tests;

@@ -108,11 +108,7 @@ impl CausalGraphBuilder {
                 self.tie(*earlier, now, Cause::Slot(*slot));
             }
         }
-        let written = step
-            .changed
-            .iter()
-            .copied()
-            .filter(|slot| is_local(*slot));
+        let written = step.changed.iter().copied().filter(|slot| is_local(*slot));
         self.writers.extend(written.map(|slot| (slot, now)));
         self.armed.extend(step.armed.iter().map(|armed| (*armed, now)));
     }

@@ -111,7 +111,9 @@ const COMMITTED_FIELDS: usize = 3;
 pub fn why(replayed: &ReplayedTrace<'_>, causality: &Causality, path: &str) -> Result<Why, PathError> {
     let parsed = parse(replayed, path)?;
     let mut texts = vec![parsed.read(replayed, 0)];
-    replayed.walk(1..=replayed.last(), |replayed, step, _| texts.push(parsed.read(replayed, step.number)));
+    replayed.walk(1..=replayed.last(), |replayed, step, _| {
+        texts.push(parsed.read(replayed, step.number))
+    });
     let writer = (1..=replayed.last()).rev().find(|step| texts[*step] != texts[step - 1]);
     let mut seen = BTreeSet::new();
     Ok(Why {

@@ -79,6 +79,9 @@ fn answer(call: &mut Call<'_>, args: &Explore, (mut findings, start): (LongFindi
     if let Some(finding) = findings.told.map(|position| &findings.findings[position]) {
         let reproduction = &finding.reproduction;
         let name = format!("{}-{}", reproduction.scenario.name, finding.seed);
+        if reproduction.is_small() {
+            script = Some(save_script(call, &reproduction.scenario, reproduction.seed, &name));
+        }
         let trace = finding.trace().map_err(|problem| call.out.files.fail(problem.into()));
         let path = trace.ok().and_then(|trace| traces::keep(call, &trace, &name));
         findings
@@ -86,9 +89,6 @@ fn answer(call: &mut Call<'_>, args: &Explore, (mut findings, start): (LongFindi
             .outcomes
             .iter_mut()
             .for_each(|outcome| outcome.trace.clone_from(&path));
-        if reproduction.is_small() {
-            script = Some(save_script(call, &reproduction.scenario, reproduction.seed, &name));
-        }
     }
 
     call.out.gaps.extend(findings.answer.not_modelled.iter().cloned());

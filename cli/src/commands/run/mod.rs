@@ -13,6 +13,7 @@ use scenarios::diagnosis::answer::timed::text::cut_short;
 use scenarios::diagnosis::answer::{Answer, Verdict, timed};
 use serde_json::{Value, json};
 use sim_cluster::play::{Options, Played, Show, Table as ShellOutput, Until, play_and};
+use sim_cluster::random_faults::FaultKind;
 use sim_cluster::{AfterViolation, Entry};
 use sim_explain::narrate::ReplayedTrace;
 use sim_formats::scenario::schema::Scenario;
@@ -109,6 +110,12 @@ pub fn run(call: &mut Call<'_>, args: &Run) -> CommandResult {
         traces::save_as(call, &trace, file)
     });
     call.answer(&ran, exit)?;
+    if FaultKind::budget(&scenario.faults).next().is_some() && scenario.meanwhile.is_empty() {
+        let search = format!("sim explore {}", quoted(&args.scenario));
+        call.out.hint(format_args!(
+            "  note        this run has none of the random `faults`. `{search}` adds them"
+        ));
+    }
     if let Some(file) = &saved {
         call.out
             .hint(format_args!("  replay      sim replay {} --diff", quoted(file)));

@@ -1,12 +1,12 @@
 //! The raft member of a process: runs the handlers of the [`crate::consensus::raft`] model, and translates their effects.
 
+use alloc::borrow::Cow;
 use alloc::boxed::Box;
-use alloc::vec::Vec;
 
 use sim_core::{Arrival, Effects, Hold, Op, Since, Timers};
 
 use crate::Context;
-use crate::config::TimeModel;
+use crate::config::{Config, TimeModel};
 use crate::consensus::net;
 use crate::consensus::raft::ledger::Fact;
 use crate::consensus::raft::member::Role;
@@ -14,7 +14,7 @@ use crate::consensus::raft::{self, Raft, election, process, reconfig, replicatio
 use crate::message::Msg;
 use crate::message::raft::{Content, Entry, Msg as RaftMsg, Notice};
 use crate::metadata::{Cluster, Record};
-use crate::state::raft_host::{Committed, FirstMetadata, PATIENCE, RaftManager};
+use crate::state::raft_host::{Committed, FirstMetadata, PATIENCE, RaftManager, ReadMetadata};
 use crate::state::slots::{self, Slot, Value};
 use crate::terms::ids::{BrokerId, Node, Offset};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
@@ -110,6 +110,7 @@ pub fn on_end(mut at: Part<'_>, cx: &mut Context<'_>, end: End) {
 /// Empties the data folder.
 pub fn on_wipe(mut at: Part<'_>, cx: &mut Context<'_>) {
     at.prepare_format(cx.config());
+    at.manager.last_read.0 = None;
     at.run(cx, process::on_wipe);
 }
 
@@ -301,12 +302,17 @@ impl Part<'_> {
         if let Some(broker) = roster.broker(self.me) {
             match &notice {
                 Notice::Committed(from, entries) => {
-                    self.tell_broker(cx, broker, from.plus(entries.len()), entries.iter().map(decided));
+                    self.tell_broker(
+                        cx,
+                        broker,
+                        from.plus(entries.len()),
+                        entries.iter().map(|entry| Cow::from(decided(entry))),
+                    );
                 }
                 // Sends all missed metadata as one batch, so that the broker sees no intermediate states. Kafka:
                 // `MetadataLoader.handleLoadSnapshot`.
                 Notice::Loaded(from, entries) => {
-                    let all = entries.iter().flat_map(decided).collect();
+                    let all = entries.iter().flat_map(decided).cloned().collect();
                     self.tell_broker(cx, broker, from.plus(entries.len()), core::iter::once(all));
                 }
                 Notice::Leads(_) | Notice::Lost => {}
@@ -320,22 +326,20 @@ impl Part<'_> {
     /// Sends committed metadata to the broker of this process. It first receives a snapshot up to `end`, once that includes its
     /// registration, and then each new batch. It also receives the earlier snapshots that it would apply. Kafka:
     /// `MetadataLoader`.
-    fn tell_broker(
+    fn tell_broker<'r>(
         &mut self,
         cx: &mut Context<'_>,
         broker: BrokerId,
         end: Offset,
-        news: impl Iterator<Item = Vec<Record>>,
+        news: impl Iterator<Item = Cow<'r, [Record]>>,
     ) {
         match self.manager.first {
             FirstMetadata::Published => {
                 let news = news.filter(|records| !records.is_empty());
-                news.for_each(|records| cx.send(Node::Broker(broker), Msg::Metadata(records.into())));
+                news.for_each(|records| cx.send(Node::Broker(broker), Msg::Metadata(records.into_owned().into())));
             }
             FirstMetadata::Awaited => {
-                let mut cluster = Cluster::empty(cx.config());
-                let all = self.manager.log.read(Offset::ZERO, end.0 as usize).iter();
-                all.flat_map(decided).for_each(|record| cluster.apply(&record));
+                let cluster = self.metadata_below(cx.config(), end);
                 let own = cluster.broker(broker).map(|known| known.epoch);
                 let is_registered = own == Some(self.manager.lives);
                 if is_registered {
@@ -346,6 +350,30 @@ impl Part<'_> {
                 }
             }
         }
+    }
+
+    /// Returns the metadata that the entries below `end` describe. With a clock, it continues from its last result, because a start would
+    /// otherwise take longer with each hour of a run.
+    fn metadata_below(&mut self, config: &Config, end: Offset) -> Cluster {
+        let (log, last) = (&self.manager.log, &mut self.manager.last_read.0);
+        let is_prefix = |last: &ReadMetadata| last.rewrites == log.rewrites() && last.end <= end;
+        let (from, mut cluster) = match last.as_deref() {
+            Some(last) if is_prefix(last) => (last.end, last.cluster.clone()),
+            Some(_) | None => (Offset::ZERO, Cluster::empty(config)),
+        };
+        let entries = log.read(from, (end.0 - from.0) as usize);
+        entries
+            .iter()
+            .flat_map(decided)
+            .for_each(|record| cluster.apply(record));
+        if config.pace == TimeModel::Clock {
+            *last = Some(Box::new(ReadMetadata {
+                rewrites: log.rewrites(),
+                end: from.plus(entries.len()),
+                cluster: cluster.clone(),
+            }));
+        }
+        cluster
     }
 
     /// Directs the broker's requests to the current leader. Holds them while its process has not learned of one.
@@ -376,9 +404,9 @@ impl Part<'_> {
 }
 
 /// Returns the records of an entry, which brokers apply.
-fn decided(entry: &Entry) -> Vec<Record> {
+fn decided(entry: &Entry) -> &[Record] {
     match &entry.content {
-        Content::Decision(decision) => decision.records.clone(),
-        Content::LeaderChange(_) | Content::Metadata(_) | Content::Voters(_) => Vec::new(),
+        Content::Decision(decision) => &decision.records,
+        Content::LeaderChange(_) | Content::Metadata(_) | Content::Voters(_) => &[],
     }
 }

@@ -1,5 +1,7 @@
 //! The steady load of a long run: the pace of its producers, and the retention that keeps its memory bounded.
 
+use std::collections::BTreeMap;
+
 use checker::settling::SettleDetector;
 use models::config::ClientKind;
 use models::message::Command;
@@ -18,10 +20,13 @@ use crate::journal::Journal;
 use crate::metadata::{replicas_of, working_leader};
 use crate::quiescence::Quiescence;
 use crate::random_faults::FaultDriver;
-use crate::state::log;
+use crate::state::{Place, log};
 
 /// A replica that is so many times the retained records behind no longer keeps the others from freeing their memory.
 const LAG_MAX: u32 = 20;
+
+/// The interval at which the topics of coordinators are shortened.
+const COMPACTION_SECONDS: u64 = 60;
 
 impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
     /// Lets each of the scenario's producers write one record in this time.
@@ -83,23 +88,49 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
             };
             let log = log(self.world(), leader, partition);
             let (start, committed) = (log.start(), log.high_watermark());
-            if committed.0 - start.0 > records.saturating_add(records / 2) && self.deletes_records(partition) {
+            if committed.0 - start.0 <= records.saturating_add(records / 2) {
+                continue;
+            }
+            let below = self.deletable_end((leader, partition), Offset(committed.0 - records));
+            if below > start {
                 self.free_deleted(
                     partition,
                     Offset(start.0.saturating_sub(records.saturating_mul(LAG_MAX))),
                 );
-                let command = Command::DeleteRecords(partition, Some(Offset(committed.0 - records)));
+                let command = Command::DeleteRecords(partition, Some(below));
                 self.perform(&Action::Command(Node::Broker(leader), command));
             }
         }
     }
 
-    fn deletes_records(&self, partition: Partition) -> bool {
+    /// Returns the offset below which a leader can delete its records, at most `wanted`.
+    ///
+    /// Differs from Kafka: under a load, the topic of a coordinator deletes the entries before the first one that is the last of its key.
+    /// In Kafka, compaction removes them. A coordinator loads the same state from both.
+    fn deletable_end(&self, (leader, partition): Place, wanted: Offset) -> Offset {
         let config = self.world().config();
         let topic = &config.topic_of(partition).name;
-        !is_internal(topic)
-            && config.tier_settings(partition).is_none()
-            && !self.cluster_settings().log_settings(topic).compacts
+        if !is_internal(topic) {
+            let keeps_all =
+                config.tier_settings(partition).is_some() || self.cluster_settings().log_settings(topic).compacts;
+            return if keeps_all { Offset::ZERO } else { wanted };
+        }
+        // An old key can keep a long log, which is then read again and again.
+        if !(self.now().saturating_since(self.guide().begin()).as_us() / 1_000_000).is_multiple_of(COMPACTION_SECONDS) {
+            return Offset::ZERO;
+        }
+
+        let (log, mut last_offsets) = (log(self.world(), leader, partition), BTreeMap::new());
+        for (offset, record, _) in log.records(log.start(), log.high_watermark()) {
+            match self.core().records.key(record) {
+                Some(key) if offset < wanted => last_offsets.insert(key, offset),
+                Some(key) => last_offsets.remove(key),
+                None => return Offset::ZERO,
+            };
+        }
+        let first_needed = last_offsets.into_values().min().unwrap_or(wanted);
+        log.batch_covering(first_needed)
+            .map_or(Offset::ZERO, |batch| batch.base)
     }
 
     /// Drops the records that all replicas have deleted, and those below `at_least`. A replica that has them can still be elected, and

@@ -18,7 +18,7 @@ use crate::metadata::elected_leader;
 use crate::state::{Place, life, log};
 
 /// The number of times of batches that may be kept beyond those of all logs.
-const STALE_TIMES_MAX: usize = 10_000;
+const STALE_TIMES_MAX: usize = 1_000;
 
 /// Returns a command for the log of a replica.
 pub(crate) fn log_command((broker, partition): Place, command: LogCommand) -> Action<Kafka> {
@@ -156,7 +156,12 @@ impl LogManager<'_, '_> {
         let unmeasured = if known.is_some() { first_new } else { base };
         let mut active = known.unwrap_or_else(|| ActiveSegment::new(base.0.into(), &settings));
         let mut rolled = Vec::new();
-        let count = log.batches().iter().rev().take_while(|batch| batch.base >= unmeasured).count();
+        let count = log
+            .batches()
+            .iter()
+            .rev()
+            .take_while(|batch| batch.base >= unmeasured)
+            .count();
         for batch in &log.batches()[log.batches().len() - count..] {
             let Some(bytes) = self.stored_bytes(place, batch) else {
                 continue;

@@ -13,6 +13,7 @@ mod script;
 mod sessions;
 mod stalls;
 mod tally;
+mod timeline;
 
 pub(crate) use entries::{Bounds, ClientActivity, PowerLoss};
 
@@ -24,3 +25,4 @@ pub use outages::Outage;
 pub use run::{IsStopped, Journal, VIOLATED};
 pub(crate) use script::NOT_POSSIBLE;
 pub use tally::Tally;
+pub use timeline::{Period, Timeline};

@@ -35,6 +35,7 @@ use super::page_cache::PageCaches;
 use super::sessions::SessionOrder;
 use super::stalls::Stalls;
 use super::tally::Tally;
+use super::timeline::Timeline;
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
 use crate::external::is_internal;
@@ -155,6 +156,8 @@ pub struct Journal<'c, 'w> {
     pub(super) ended: Option<Ended>,
     /// `None` unless a caller has asked for it.
     pub(super) client_activity: Option<ClientActivity>,
+    /// `None` unless a caller has asked for it.
+    pub(crate) timeline: Option<Timeline>,
     choices: SeededChooser,
     sessions: SessionOrder,
     changes: Changes,
@@ -169,6 +172,19 @@ pub struct Journal<'c, 'w> {
     watching: Watcher<'w>,
     /// The state before the current action, if a caller observes the run.
     before: Option<World<'c>>,
+}
+
+/// Describes an action if it is a fault, or a start.
+fn fault_in_words(action: &Action<Kafka>) -> Option<String> {
+    let Action::Environment(event) = action else {
+        return None;
+    };
+    match event {
+        Happening::Reset(from, to, _) => Some(format!("reset {from} -> {to}")),
+        Happening::Snapshot(_) | Happening::Merge(_) | Happening::Late(..) => None,
+        Happening::AddReplica(..) | Happening::AddClient(_) | Happening::AddBroker(_) => None,
+        event => Some(event.to_string()),
+    }
 }
 
 /// Returns the topics of coordinators that the scenario does not name.
@@ -217,8 +233,8 @@ impl<'c, 'w> Journal<'c, 'w> {
             failed_writes: Vec::new(),
             reported: ReportCursor::default(),
             ended: None,
-
             client_activity: None,
+            timeline: None,
             choices: SeededChooser {
                 stream: Stream::new(seed, Purpose::Choices),
                 power_loss: bounds.power_loss,
@@ -321,14 +337,8 @@ impl<'c, 'w> Journal<'c, 'w> {
 
     /// Notes a fault, or a start. Those at the same time are one.
     fn note_fault(&mut self, action: &Action<Kafka>, time: Span) {
-        let Action::Environment(event) = action else {
+        let Some(text) = fault_in_words(action) else {
             return;
-        };
-        let text = match event {
-            Happening::Reset(from, to, _) => format!("reset {from} -> {to}"),
-            Happening::Snapshot(_) | Happening::Merge(_) | Happening::Late(..) => return,
-            Happening::AddReplica(..) | Happening::AddClient(_) | Happening::AddBroker(_) => return,
-            event => event.to_string(),
         };
         match self.faults.last_mut() {
             Some((last, known)) if *last == time => {
@@ -342,10 +352,18 @@ impl<'c, 'w> Journal<'c, 'w> {
 
     /// Keeps a line about something that is no step, if a caller follows the clients.
     pub(super) fn follow(&mut self, now: Instant, text: &str) {
-        let (step, time) = self.moment(now);
-        if let Some(client_activity) = &mut self.client_activity {
-            client_activity.lines.push((Moment { step, time }, text.to_owned()));
+        if let Some((client_activity, moment)) = self.client_activity_at(now) {
+            client_activity.lines.push((moment, text.to_owned()));
         }
+    }
+
+    /// Returns the activity of clients, if a caller follows them and the steps are kept. Its moments count only those steps, as a trace does.
+    fn client_activity_at(&mut self, now: Instant) -> Option<(&mut ClientActivity, Moment)> {
+        if self.skipped_steps < self.unkept_steps {
+            return None;
+        }
+        let (step, time) = (self.decisions.len(), now.saturating_since(self.begin));
+        Some((self.client_activity.as_mut()?, Moment { step, time }))
     }
 
     pub(super) fn add_line(&mut self, now: Instant, about: About, text: String) {
@@ -470,6 +488,10 @@ impl<'c> Observer<'c> for Journal<'c, '_> {
         if self.has_history() {
             self.note_history(timed, action);
         }
+        if let Some(timeline) = &mut self.timeline {
+            let time = timed.now().saturating_since(self.begin);
+            timeline.note(world, scratch, fault_in_words(action), time);
+        }
 
         for violation in self.watch.all_new(world, scratch, &mut self.checked) {
             self.violated(world, timed.now(), violation);
@@ -528,7 +550,7 @@ impl<'c> Observer<'c> for Journal<'c, '_> {
     }
 
     fn exchanges(&mut self, now: Instant) -> Option<(&mut Vec<Exchange>, Moment)> {
-        let (step, time) = self.moment(now);
-        Some((&mut self.client_activity.as_mut()?.exchanges, Moment { step, time }))
+        let (client_activity, moment) = self.client_activity_at(now)?;
+        Some((&mut client_activity.exchanges, moment))
     }
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::losses::{Fate, Missing};
 use checker::watch::Violation;
-use models::config::{TRANSACTION_STATE, TimeModel};
+use models::config::TRANSACTION_STATE;
 use models::terms::ids::RecordId;
 use sim_explain::causality::{Causality, Finding, Paragraph, explain};
 use sim_explain::narrate::{ReplayedTrace, short};
@@ -15,11 +15,12 @@ use sim_formats::build::ClusterSetup;
 use sim_formats::internal_topics::GROUP_OFFSETS;
 use sim_formats::trace::{Reach, TraceFile, Violated};
 
-use super::{Options, Player, Until, bounds};
+use super::Player;
+use super::repeat::{from_beginning, has_steps};
 use crate::Cluster;
 use crate::exchanges::{Exchange, Moment, READS, RequestKind};
 use crate::guide::Observer;
-use crate::journal::{AfterViolation, ClientActivity, Journal};
+use crate::journal::{ClientActivity, Journal};
 
 /// The maximum number of requests and events in an explanation. The earliest ones are left out.
 const PARAGRAPHS_MAX: usize = 16;
@@ -52,36 +53,26 @@ pub fn reproduce(trace: &TraceFile, built: &ClusterSetup) -> (Reach, Option<Clie
 impl ClientLog {
     /// Plays the scenario of a trace. Returns `None` without groups and transactions, or if the play has other steps.
     pub fn of(trace: &TraceFile, built: &ClusterSetup) -> Option<Self> {
-        let (scenario, steps, seed) = (&trace.scenario, trace.steps.len(), trace.header.seed);
-        let has_coordinators = built.topic(GROUP_OFFSETS).or(built.topic(TRANSACTION_STATE)).is_some();
-        if trace.pace() == TimeModel::Free || !scenario.grown.is_empty() || !has_coordinators {
-            return None;
-        }
-        let until = Until::Quiet;
-        let after_violation = match &trace.header.violated {
-            Some(violated) if violated.step == steps => AfterViolation::Stop,
-            Some(_) | None => AfterViolation::GoOn,
-        };
-        let manner = super::Manner {
-            after_violation,
-            ..Default::default()
-        };
-        let mut bounds = bounds(built, scenario, &Options { seed, until }, manner);
-        bounds.steps = bounds.steps.min(steps + 1);
-        let mut player = Player::new(Cluster::of_scenario(built, scenario, seed, &bounds, None), until);
+        built.topic(GROUP_OFFSETS).or(built.topic(TRANSACTION_STATE))?;
+        let whole = trace.scenario.resumed.as_ref().and_then(|_| from_beginning(trace));
+        let (trace, built) = whole.as_ref().map_or((trace, built), |(trace, built)| (trace, built));
+        let mut player = Player::of_trace(trace, built)?;
         player.cluster.guide_mut().collect_client_activity();
         player.play();
         let gone = gone(&player.cluster);
         let (run, _) = player.cluster.finish();
-        let mut pairs = run.history.decisions.iter().zip(&trace.steps);
-        if pairs.any(|(now, recorded)| Ok(now) != recorded.decision.as_ref()) {
+        if !has_steps(trace, &run.history.decisions) {
             return None;
         }
         let ClientActivity { exchanges, lines } = run.client_activity?;
+        let mut violations = run.violations;
+        for (step, _) in &mut violations {
+            *step = step.saturating_sub(trace.header.after_steps);
+        }
         Some(Self {
             exchanges,
             lines,
-            violations: run.violations,
+            violations,
             gone,
         })
     }

@@ -8,6 +8,7 @@ mod load;
 mod long;
 mod operator;
 mod other_cluster;
+mod repeat;
 mod sampled;
 mod script;
 mod shorten;
@@ -53,6 +54,7 @@ use crate::{AfterFault, AfterViolation, Cluster, Ended, Entry, Outage, Watched};
 
 pub use client_log::{ClientLog, has_word, reproduce};
 pub use long::{Leg, LongRun};
+pub use repeat::timeline;
 pub use sampled::{FailingPlay, Removable, Script};
 pub use shorten::{Reproduction, resume};
 pub use text::{Show, Table, event_lines, table};

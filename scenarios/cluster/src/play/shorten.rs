@@ -79,6 +79,16 @@ impl LongRun {
         Some(shrink(&Faults(is_stopped), &plain, SHRINKING_TRIES_MAX).found)
     }
 
+    /// Returns a scenario whose play with the same seed repeats this leg.
+    pub fn scenario_of(&self, leg: &Leg) -> Scenario {
+        let mut scenario = self.scenario.clone();
+        scenario.meanwhile.extend(Injected::events(&leg.injected));
+        if let Some(load) = &mut scenario.load {
+            load.lasts = TimeSpan::from_micros(leg.time.as_us());
+        }
+        scenario
+    }
+
     /// Returns a run in which these rounds follow each other from the start.
     fn with_last_rounds(&self, rounds: &[Round], number: u64) -> Self {
         let begins = WARM_UP + SHIFT * number;
@@ -95,7 +105,7 @@ impl LongRun {
 impl Reproduction {
     fn of(run: &LongRun, leg: &Leg, violation: &Violation) -> Self {
         Self {
-            scenario: with_faults(&run.scenario, &leg.injected, leg.time),
+            scenario: run.scenario_of(leg),
             seed: run.seed,
             violation: violation.clone(),
             is_shortened: false,
@@ -151,17 +161,6 @@ pub fn resume(trace: &mut TraceFile) -> Result<(), Refusal> {
 
 fn play_with_seed(manner: Manner<'_>, scenario: &Scenario, seed: u64, until: Until) -> Result<Played, Refusal> {
     played(manner, scenario, &Options { seed, until }, None)
-}
-
-/// Returns a scenario with these faults behind its own, whose load ends at this time.
-fn with_faults(scenario: &Scenario, faults: &[Injected], lasts: Span) -> Scenario {
-    let mut scenario = scenario.clone();
-    scenario.meanwhile.extend(Injected::events(faults));
-    scenario
-        .load
-        .iter_mut()
-        .for_each(|load| load.lasts = TimeSpan::from_micros(lasts.as_us()));
-    scenario
 }
 
 /// A short run that has the wanted violation.

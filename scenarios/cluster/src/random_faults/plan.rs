@@ -23,7 +23,7 @@ const LEISURELY: Span = Span::from_s(20);
 /// The longest times between two faults of a round, and the longest faults, in milliseconds. They lie on both sides of Kafka's timeouts.
 const PAUSES_MS: [u64; 5] = [10, 1_000, 3_000, 12_000, 20_000];
 const LASTS_MS: [u64; 5] = [500, 3_000, 12_000, 25_000, 50_000];
-const DELAYS_MS: [u64; 3] = [50, 500, 4_000];
+const DELAYS_MS: [u64; 4] = [50, 500, 4_000, 20_000];
 
 /// The longest delay of messages that no budget counts. It is far below all timeouts.
 const FREE_DELAY_MAX: Span = Span::from_ms(500);
@@ -146,8 +146,17 @@ pub(crate) fn aimed_round(menu: &Menu, mut planned: Vec<Planned>, lasts: Span, s
     planned.sort_by_key(|fault| fault.begin);
 
     let (mut strikes, mut previous) = (Vec::new(), Span::ZERO);
+    let is_dense = dice.is_one_in(2);
     for fault in planned {
-        let pause = dice.up_to(fault.begin.saturating_sub(previous));
+        let mut pause = dice.up_to(fault.begin.saturating_sub(previous));
+        let mut fault_lasts = fault.end.saturating_sub(fault.begin);
+        // Most losses need faults that overlap, and processes that return before their sessions end.
+        if is_dense {
+            fault_lasts = dice.time(&LASTS_MS[..3]);
+            if !strikes.is_empty() {
+                pause = dice.time(&PAUSES_MS[..3]);
+            }
+        }
         previous = fault.begin;
         let aim = if dice.is_one_in(2) {
             Aim::Acknowledgement
@@ -156,7 +165,7 @@ pub(crate) fn aimed_round(menu: &Menu, mut planned: Vec<Planned>, lasts: Span, s
         };
         let kind = menu.kinds[fault.kind].0;
         let mut strike = Strike {
-            lasts: fault.end.saturating_sub(fault.begin),
+            lasts: fault_lasts,
             pause,
             choice: fault.fault as u32,
             ..dice.strike(kind, Some(aim))
@@ -209,9 +218,9 @@ impl Drawing<'_> {
             let mut strike = self.dice.strike(kind, aim);
             strike.pause = Span::from_us(strike.pause.as_us() / haste);
             strike.lasts = strike.lasts.min(self.rates.every * 5);
-            // Each command of a list happens at most once, and the seed has chosen the first.
+            // Each command of a list happens at most once, in the order of the list. The seed has chosen the first.
             if let (ADMIN, Some(left)) = (kind, left) {
-                strike.choice = u32::from(left);
+                strike.choice = u32::from(u8::MAX - left);
             }
             if aim.is_some() && self.rates.delays_messages && self.dice.is_one_in(2) {
                 strikes.push(self.dice.lead_in(&mut strike));
@@ -236,7 +245,9 @@ impl Drawing<'_> {
         let weights: Vec<u32> = self.limits.iter().map(weight).collect();
 
         let limit = &mut self.limits[self.dice.0.weighted(&weights)?];
-        limit.total = limit.total.map(|total| total - 1);
+        // An operator leaves out some commands of a list, so that others follow each other.
+        let skipped = u8::from(limit.kind == ADMIN && limit.total > Some(2) && self.dice.is_one_in(3));
+        limit.total = limit.total.map(|total| total - 1 - skipped);
         Some((limit.kind, limit.total))
     }
 

@@ -28,8 +28,7 @@ pub(super) type Skip = fn(&Timed<'_, Kafka>, &Action<Kafka>, Instant) -> Option<
 impl ClusterSetup {
     /// The cluster with a clock at step 1, at the time at which it has settled.
     ///
-    /// The seed decides the latency of messages. A script has a fixed latency, so that its first state does not depend
-    /// on the seed.
+    /// The seed decides the latency of messages from then on. The first state is the same for all seeds, because a trace begins with it.
     pub fn timed(&self, seed: u64) -> Timed<'_, Kafka> {
         self.start_in(World::new(&self.config), seed)
     }
@@ -41,10 +40,10 @@ impl ClusterSetup {
 
     pub(super) fn start_with<'c>(&self, world: World<'c>, seed: u64, skip: Skip) -> Timed<'c, Kafka> {
         let (brokers, clients) = self.first;
-        let mut timed = Timed::new(world, seed, latency);
         if self.start == Start::Cold {
-            return timed;
+            return Timed::new(world, seed, latency);
         }
+        let mut timed = Timed::new(world, 0, latency);
         for (_, id) in self.config.quorum.iter().flat_map(Roster::separate) {
             order(&mut timed, &Action::Environment(Event::StartController(id)));
         }
@@ -66,6 +65,7 @@ impl ClusterSetup {
         settle(&mut timed, 0, skip);
         let mut start = Prelude(timed);
         start_state::prepare(&mut start);
+        start.0.reseed(seed);
         start.0
     }
 }

@@ -31,9 +31,9 @@ macro_rules! budget {
         /// changes one on the command line. `snapshot` needs a quorum of controllers, and the faults of racks need `racks`.
         /// `kill` and `expiry` are the older names of `crash` and `timeout`, and saved files still use them.
         ///
-        /// With a script, `sim explore` runs the script many times and adds these faults. With `acks=1`, some of them fall
-        /// between an acknowledgement and the next fetch. In these runs no follower lags and no message overtakes another, so a
-        /// script that only starts consumers also gets the search without a clock.
+        /// With a script, `sim explore` runs the script many times and adds these faults. Odd seeds aim them at dangerous
+        /// moments, such as just after an acknowledgement, and delay some messages. No follower lags for long, so a script that only
+        /// starts consumers also gets the search without a clock.
         ///
         /// The search saves the first violation as a trace, and as a scenario with only the faults that it needs. It also saves the
         /// runs with the most lost and the most redelivered records. `--sampler uniform` uses the whole budget in each run, whereas

@@ -269,12 +269,12 @@ fn steps(mut world: World<'_>, decisions: &[Decision<Kafka>]) -> Vec<TraceStep> 
     let mut steps = Vec::with_capacity(count);
     for (at, decision) in decisions.iter().enumerate() {
         let what = what(&world, &decision.action);
-        let performed = perform(&mut world, decision, &mut scratch);
-        assert!(
-            performed.is_ok(),
-            "step {} of a run does not fit the run's own scenario",
-            at + 1
-        );
+        if let Err(mismatch) = perform(&mut world, decision, &mut scratch) {
+            panic!(
+                "step {} of a run, {what}, does not fit the run's own scenario: {mismatch}",
+                at + 1
+            );
+        }
         let digest = has_digest(at + 1, count).then(|| deed(&scratch).digest);
         steps.push(TraceStep {
             decision: Ok(decision.clone()),

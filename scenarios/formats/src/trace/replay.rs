@@ -28,6 +28,8 @@ pub struct Replay<'t> {
     watch: Watch,
     /// `None` from the first violation on, because a property that fails is then reported at each step that touches its slots.
     checked: Option<Checked>,
+    /// Whether later violations do not matter. A property that keeps failing reads whole logs in each step.
+    is_judged: bool,
     done: usize,
     /// The first step without a digest that delivered another message than recorded.
     reworded: Option<(usize, String)>,
@@ -87,6 +89,7 @@ impl<'t> Replay<'t> {
             scratch,
             watch,
             checked: Some(Checked::default()),
+            is_judged: false,
             done: 0,
             reworded: None,
             details: None,
@@ -130,6 +133,7 @@ impl<'t> Replay<'t> {
                 .all_new(&self.world, &self.scratch, checked)
                 .into_iter()
                 .next(),
+            None if self.is_judged => None,
             None => self.watch.after(&self.world, &self.scratch),
         };
         self.checked.take_if(|_| violation.is_some());
@@ -206,6 +210,7 @@ impl<'t> Replay<'t> {
             first = first.or_else(|| found.clone());
             // A property that is newer than the trace can fail before the claimed one.
             claimed = claimed.or(found.filter(is_claimed));
+            self.is_judged = claim.map_or(&first, |_| &claimed).is_some();
         }
 
         // Liveness is checked only in quiescent worlds, and a world with a clock is never quiescent.

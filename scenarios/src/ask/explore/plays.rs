@@ -9,9 +9,14 @@ use sim_formats::scenario::schema::{Acks, Client, Scenario};
 
 use super::{Explored, FirstViolation, NotablePlays, Play, ViolatingRun, seeds};
 use crate::ask::search::{Findings, Search};
-use crate::diagnosis::answer::{Answer, Doubt, Extent, timed};
+use crate::diagnosis::answer::{Answer, Doubt, Extent, Outcome, SearchStage, timed};
+use crate::diagnosis::case::checking;
 use crate::diagnosis::gaps::{Gap, never_happening};
 use crate::diagnosis::witnesses::RECORD_ACKED;
+
+/// The most plays that look for a loss behind another violation, and about the most steps of all of them.
+const LATER_PLAYS_MAX: usize = 100;
+const LATER_STEPS: usize = 1_000_000;
 
 pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal> {
     let (question, plan) = (search.question, seeds::plan(search));
@@ -22,11 +27,10 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
         None => seeds::sample(search, &plan, &script),
     };
     let mut explored = Explored::new(search, &plan, part, None);
-    explored.first = explored
-        .tried
-        .first
-        .as_ref()
-        .map(|(seed, _)| with_needed_faults(search, &script.play(*seed)));
+    explored.first = explored.tried.first.as_ref().map(|(seed, _)| {
+        let first = with_needed_faults(search, &script.play(*seed));
+        later_loss(search, &script, &first).unwrap_or(first)
+    });
     explored.notable = notable(search, &script, explored.counted_runs());
 
     let mut outcomes = match explored.first.as_ref().map(|first| &first.run) {
@@ -61,6 +65,27 @@ pub(in crate::ask) fn unjudged_records(scenario: &Scenario) -> Option<&'static s
     has_some.then_some(
         "timed runs do not judge the records of a producer with acks=0. Search without a script and without --for",
     )
+}
+
+/// Looks for a loss with the seed of a violation and the next ones, unless its own play has one. Users want to know that first.
+fn later_loss(search: &Search<'_>, script: &Script<'_>, first: &FirstViolation) -> Option<FirstViolation> {
+    let (question, ViolatingRun::Play(play)) = (search.question, &first.run) else {
+        return None;
+    };
+    let is_answered = play.outcomes.iter().any(Outcome::is_loss) || play.played.scenario.meanwhile.is_empty();
+    if is_answered || !question.scenario.properties.is_empty() || question.expected.expects_violation() {
+        return None;
+    }
+
+    let counting = checking(&question.scenario, &[no_acked_loss::ABOUT.name]);
+    let plays = (LATER_STEPS / first.steps_before.max(1)).clamp(1, LATER_PLAYS_MAX);
+    let seeds = (0..plays as u64).map(|number| first.seed.unwrap_or(0).wrapping_add(number));
+    let failing = seeds.take_while(|_| search.host.stop().is_none()).find_map(|seed| {
+        let mut scenario = counting.clone();
+        scenario.meanwhile.extend(script.faults(seed));
+        FailingPlay::of(&scenario, seed)
+    })?;
+    Some(with_needed_faults(search, &failing.play()))
 }
 
 /// Removes the faults that the violation of a play does not need.
@@ -111,11 +136,7 @@ fn notable(search: &Search<'_>, script: &Script<'_>, runs: &[Run]) -> NotablePla
 
 /// Returns a play that has lost records, and the same play up to its first loss.
 fn with_play_until_loss(played: Played) -> (Play, Option<Played>) {
-    let counting = Scenario {
-        properties: vec![no_acked_loss::ABOUT.name.to_owned()],
-        omit: Vec::new(),
-        ..played.scenario.clone()
-    };
+    let counting = checking(&played.scenario, &[no_acked_loss::ABOUT.name]);
     let until_loss = FailingPlay::of(&counting, played.seed).map(|failing| failing.play());
     (Play::of(played), until_loss)
 }
@@ -126,6 +147,7 @@ impl Play {
         for outcome in &mut outcomes {
             let faults = played.scenario.meanwhile.iter().map(event_to_ron);
             outcome.story = faults.chain([outcome.reason.clone()]).collect();
+            outcome.stage = Some(SearchStage::Seeds);
         }
         Self { played, outcomes }
     }

@@ -4,7 +4,7 @@ use std::fmt;
 
 use checker::properties::Harm;
 use models::config::TimeModel;
-use sim_core::words::{counted, prose_list, truncated_list};
+use sim_core::words::{counted, prose_list};
 use sim_formats::build::span;
 use sim_formats::scenario::schema::{FailOn, Scenario};
 
@@ -16,7 +16,7 @@ use crate::diagnosis::answer::text::Line;
 use crate::diagnosis::answer::{Answer, Claim, Doubt, Exit, Extent, Verdict, phrases};
 use crate::diagnosis::unmodelled;
 
-/// The kinds of faults and of accepted damage, and the missed goals, that the short answer names.
+/// The kinds of faults and of accepted damage that the short answer names.
 const NAMED_MAX: usize = 4;
 
 /// The answer to [`LongRuns`].
@@ -92,9 +92,14 @@ impl LongFindings {
             counted(scenario.brokers.len(), "broker"),
             counted(partitions, "partition")
         );
-        let mut lines = self
-            .answer
-            .lines_about(format!("{}, {sizes}", phrases::cluster(scenario)), closing);
+        let mut lines = self.answer.lines_about(
+            format!(
+                "model of {}, {sizes}, {}",
+                phrases::release(scenario),
+                settings(scenario)
+            ),
+            closing,
+        );
         for line in &mut lines {
             if let Line::Prose(label @ "searched", text) = line {
                 (*label, *text) = ("found", where_found(finding));
@@ -119,12 +124,13 @@ impl LongFindings {
             )
         }));
         if coverage.missed().next().is_some() {
+            let named: Vec<&str> = coverage.missed().take(2).collect();
+            let others = coverage.missed().count() - named.len();
+            let others = (others > 0).then(|| counted(others, "other situation"));
+            let missed = prose_list(named.into_iter().chain(others.as_deref()), "or");
             closing.push(Line::Prose(
                 "missed",
-                format!(
-                    "no run reached {} (-v has details)",
-                    truncated_list(coverage.missed(), NAMED_MAX)
-                ),
+                format!("no run reached {missed} (-v lists them)"),
             ));
         }
 
@@ -271,7 +277,6 @@ fn without_damage(question: &LongRuns, coverage: &Coverage, runs: &[RunSummary],
 
 fn clusters(question: &LongRuns, coverage: &Coverage) -> (&'static str, String) {
     let releases = prose_list(question.scenarios.iter().map(phrases::release), "and");
-    let settings = |scenario: &Scenario| phrases::settings(scenario).join(", ");
     let label = if question.draws.is_some() && coverage.runs > 1 {
         "clusters"
     } else {
@@ -286,11 +291,18 @@ fn clusters(question: &LongRuns, coverage: &Coverage) -> (&'static str, String) 
             label,
             format!(
                 "model of {releases}, {}, {}",
-                settings(&question.scenarios[0]),
-                coverage.sizes_in_words()
+                coverage.sizes_in_words(),
+                settings(&question.scenarios[0])
             ),
         ),
     }
+}
+
+/// Returns the settings of a cluster in words. The number of its brokers stands beside that of its partitions.
+fn settings(scenario: &Scenario) -> String {
+    let mut settings = phrases::settings(scenario);
+    settings.retain(|words| *words != counted(scenario.brokers.len(), "broker"));
+    settings.join(", ")
 }
 
 fn where_found(finding: &Finding) -> String {

@@ -1,14 +1,6 @@
 //! Long timed runs, as `sim explore --for` makes them: clients write and read for hours, faults come at random, and each step is checked.
 //!
-//! ```
-//! use scenarios::ask::long::LongRuns;
-//! use scenarios::diagnosis::answer::Exit;
-//!
-//! let runs = LongRuns::of_drawn_clusters("2min".parse().expect("it is a time"));
-//! let findings = runs.run(&()).expect("a drawn cluster can be simulated");
-//! assert_eq!(findings.exit, Exit::Expected, "{findings}");
-//! assert!(findings.coverage.tally.acknowledged > 0);
-//! ```
+//! `docs/long-runs.md` has an example.
 //!
 //! | module | job |
 //! |---|---|

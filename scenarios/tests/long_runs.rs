@@ -1,0 +1,135 @@
+//! Tests that the checks of a step's changes agree with checks of the whole state, and that a saved scenario repeats its long run.
+
+use std::collections::BTreeMap;
+
+use checker::watch::{Checked, Violation};
+use models::terms::faults::Fault;
+use sim_cluster::play::{LongRun, Options, Played, play};
+use sim_cluster::random_faults::{FaultKind, FaultLimit, FaultRates};
+use sim_core::trace::perform;
+use sim_core::{Scratch, Span};
+use sim_formats::build::names;
+use sim_formats::scenario::load::load;
+use sim_formats::scenario::schema::Scenario;
+
+use crate::sample::sample;
+
+/// Releases and further fields. Most have a bug or a risky setting.
+const CLUSTERS: [(&str, &str); 11] = [
+    ("kraft-4.4", ""),
+    ("zk-0.10", ""),
+    ("kraft-4.4", r#"settings: {"unclean.leader.election.enable": true},"#),
+    ("zk-3.9", ""),
+    ("kraft-4.4", r#"switches: {"producer_state": "off"},"#),
+    ("kraft-3.9", r#"switches: {"maximal_isr": "off"},"#),
+    ("zk-0.11", r#"settings: {"unclean.leader.election.enable": true},"#),
+    ("kraft-4.4", r#"switches: {"truncation": "high-watermark"},"#),
+    (
+        "kraft-4.4",
+        r#"properties: ["no-duplicate", "no-acked-loss", "no-read-loss", "no-promised-loss"],"#,
+    ),
+    ("kraft-3.9", ""),
+    ("kraft-4.4", r#"switches: {"flush_before_ack": "off"},"#),
+];
+
+fn scenario(seed: u64) -> Scenario {
+    let (release, more) = CLUSTERS[seed as usize % CLUSTERS.len()];
+    let control = if release.starts_with("zk-") {
+        "ZooKeeper(ensemble: 3)"
+    } else {
+        "Kraft(controllers: [101, 102, 103])"
+    };
+    let (minimum, is_idempotent) = (1 + seed % 2, release != "zk-0.10");
+    let text = format!(
+        r#"(
+    name: "short", release: "{release}", control: {control}, brokers: [1, 2, 3], {more}
+    topics: [(name: "t", partitions: 2, replication: 3, config: {{"min.insync.replicas": {minimum}}})],
+    clients: [
+        Producer(id: "safe", topic: "t", records: 1, idempotent: {is_idempotent}),
+        Producer(id: "plain", topic: "t", records: 1, idempotent: false),
+        Consumer(id: "reader", topic: "t", reset: Earliest),
+    ],
+    script: [Wait("1s")],
+    load: (rate: 4, lasts: "40s", retained: 12),
+    faults: (crash: 1, power: 1, wipe: 1, stop: 1, pause: 1, cut: 1, late: 1),
+)"#
+    );
+    let loaded = load("short.ron", text.as_bytes(), &names());
+    loaded.unwrap_or_else(|problems| panic!("{}", problems[0])).scenario
+}
+
+/// Makes a long run, and plays the scenario that repeats it.
+fn played(seed: u64) -> Played {
+    let kinds = [
+        Fault::Kill,
+        Fault::Power,
+        Fault::Wipe,
+        Fault::Stop,
+        Fault::Pause,
+        Fault::Cut,
+        Fault::Late,
+    ];
+    let limit = |fault| FaultLimit {
+        kind: FaultKind::OfCluster(fault),
+        at_once: 2,
+        total: None,
+    };
+    let rates = FaultRates {
+        every: Span::from_s(3),
+        limits: kinds.map(limit).into(),
+        is_survivable: false,
+        delays_messages: true,
+    };
+    let run = LongRun::new(scenario(seed), &rates, seed);
+    let leg = run.play(&|| false, &|_| ()).unwrap();
+
+    let played = play(
+        &run.scenario_of(&leg),
+        &Options {
+            seed,
+            ..Options::default()
+        },
+        None,
+    )
+    .unwrap();
+    assert_eq!(played.violation, leg.violation, "seed {seed}");
+    played
+}
+
+/// Returns true if the run of this seed violates a property of states.
+#[track_caller]
+fn check_agreement(seed: u64) -> bool {
+    let played = played(seed);
+    let mut world = played.built.initial();
+    let (watch, mut checked, mut scratch) = (played.built.watch(&world), Checked::default(), Scratch::default());
+    let mut of_changes: BTreeMap<&str, (usize, Violation)> = BTreeMap::new();
+    let mut of_whole_states = BTreeMap::new();
+
+    for (step, decision) in played.decisions.iter().enumerate() {
+        perform(&mut world, decision, &mut scratch).unwrap();
+        for violation in watch.all_new(&world, &scratch, &mut checked) {
+            checked.retire(violation.property);
+            of_changes.entry(violation.property).or_insert((step, violation));
+        }
+        for violation in watch.all_of(&world) {
+            of_whole_states.entry(violation.property).or_insert((step, violation));
+        }
+    }
+    assert_eq!(of_changes, of_whole_states, "seed {seed}");
+    !of_whole_states.is_empty()
+}
+
+#[test]
+fn the_changes_of_each_step_show_what_whole_states_show() {
+    let violating = (0..4).filter(|seed| check_agreement(*seed)).count();
+    assert!(violating > 0);
+}
+
+#[test]
+#[ignore = "slow"]
+fn they_agree_in_a_thousand_runs() {
+    let seeds = sample(0..1_000, 13);
+    let violating = seeds.iter().filter(|seed| check_agreement(**seed)).count();
+    println!("{violating} of {} runs have a violation", seeds.len());
+    assert!(5 * violating >= seeds.len(), "{violating}");
+}
