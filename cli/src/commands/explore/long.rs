@@ -141,7 +141,7 @@ fn scenario(call: &mut Call<'_>, args: &Explore) -> Result<Scenario, CallError> 
     let given = args.scenario.as_deref().unwrap_or(TOUR);
     let change = |scenario: &mut Scenario| {
         if args.scenario.is_none() {
-            scenario.faults = Faults::default();
+            (scenario.faults, scenario.properties, scenario.witnesses) = Default::default();
         }
         changes(args)(scenario)
     };

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use models::config::TimeModel;
+use models::levels::Release;
 use sim_core::Stream;
 use sim_formats::build::build;
 use sim_formats::scenario::config_value::ConfigValue;
@@ -28,7 +29,7 @@ pub(super) fn newest() -> Scenario {
 /// Draws a cluster with the release and the kind of control plane of `release`.
 pub(super) fn scenario(release: &Scenario, adjust: &Adjust, dice: &mut Stream) -> Scenario {
     let mut drawn = cluster(release, dice);
-    let mut clients = clients(dice);
+    let mut clients = clients(drawn.oldest_release(), dice);
 
     // An old release lacks some kinds of clients, and a setting of the user can rule them out.
     loop {
@@ -128,7 +129,7 @@ fn settings(control: &Control, dice: &mut Stream) -> BTreeMap<String, ConfigValu
 }
 
 /// Draws the clients. Those that the most releases have come first.
-fn clients(dice: &mut Stream) -> Vec<Client> {
+fn clients(release: Release, dice: &mut Stream) -> Vec<Client> {
     let topic = || TOPIC.to_owned();
     let producer = |id: &str, idempotent| Client::Producer {
         id: id.to_owned(),
@@ -159,7 +160,12 @@ fn clients(dice: &mut Stream) -> Vec<Client> {
         burst: Some(one_of(dice, &[1, 3])),
         properties: linger.into(),
     };
-    let protocol = one_of(dice, &[Protocol::default(), Protocol::Consumer]);
+    let newest = if release.major >= 4 {
+        Protocol::Consumer
+    } else {
+        Protocol::default()
+    };
+    let protocol = one_of(dice, &[Protocol::default(), newest]);
     let member = |id: &str| Client::Member {
         id: id.to_owned(),
         group: "g".to_owned(),

@@ -83,7 +83,7 @@ impl LongFindings {
             return self.lines_without_damage(again);
         };
         closing.push(Line::Whole("again", again(finding.seed)));
-        closing.extend(self.accepted_lines(again, 2));
+        closing.extend(self.accepted_lines(again, self.accepted_lines_max()));
 
         let scenario = &finding.reproduction.scenario;
         let partitions: u64 = scenario.topics.iter().map(|topic| scenario.partitions_of(topic)).sum();
@@ -114,7 +114,7 @@ impl LongFindings {
             Line::Prose("records", coverage.records_in_words()),
             Line::Prose("faults", coverage.faults_in_words(NAMED_MAX)),
         ];
-        closing.extend(self.accepted_lines(again, NAMED_MAX));
+        closing.extend(self.accepted_lines(again, self.accepted_lines_max()));
         let mut unsettled = self.runs.iter().filter(|run| run.is_unsettled);
         closing.extend(unsettled.next().map(|first| {
             let runs = counted(1 + unsettled.count(), "run");
@@ -160,6 +160,11 @@ impl LongFindings {
         format!("{claim}, in {}", self.extent)
     }
 
+    /// A story leaves less room in the short form.
+    fn accepted_lines_max(&self) -> usize {
+        if self.told.is_some() { 2 } else { NAMED_MAX }
+    }
+
     /// Returns a row for each kind of damage that the verdict does not tell.
     fn accepted_lines(&self, again: &dyn Fn(u64) -> String, lines_max: usize) -> Vec<Line> {
         let untold = self
@@ -188,7 +193,7 @@ impl LongFindings {
         lines
     }
 
-    /// Returns what `-v` adds: all damage, all kinds of faults, and the runs that have reached each goal.
+    /// Returns what `-v` adds: the remaining damage, all kinds of faults, and the runs that have reached each goal.
     pub fn detail_lines(&self, again: &dyn Fn(u64) -> String) -> Vec<Line> {
         let coverage = &self.coverage;
         let reached = coverage.reached.iter().filter(|(_, runs)| *runs > 0);
@@ -198,6 +203,7 @@ impl LongFindings {
         let missed: Vec<&str> = coverage.missed().collect();
 
         let mut lines = self.accepted_lines(again, usize::MAX);
+        lines.drain(..self.accepted_lines_max().min(lines.len()));
         lines.extend([
             Line::Prose(
                 "simulated",
