@@ -89,7 +89,12 @@ fn a_loss_is_short_and_each_of_its_commands_repeats_it() {
     assert_eq!(control.code, 0, "{}", control.stdout);
 
     let trace = command(&found.stdout, "replay").strip_prefix("replay ").unwrap();
-    assert!(folder.line(&format!("explain {trace}")).stdout.contains("acks=1"));
+    assert!(
+        folder
+            .line(&format!("explain {trace}"))
+            .stdout
+            .contains("was acknowledged and then lost")
+    );
     assert_eq!(folder.line(&format!("report {trace} --out page.html")).code, 0);
     assert!(folder.read("page.html").contains(r#""named_faults":["#));
 }
@@ -114,7 +119,7 @@ fn the_end_of_a_run_of_hours_can_be_explained() {
     for verb in ["replay", "explain"] {
         let ran = folder.line(&format!("{verb} {trace}"));
         assert!(
-            ran.code == 0 && ran.stdout.contains("acks=1"),
+            ran.code == 0 && ran.stdout.to_lowercase().contains("lost"),
             "{}{}",
             ran.stdout,
             ran.stderr
@@ -197,7 +202,7 @@ fn a_power_loss_spares_the_records_that_the_page_cache_has_written_back() {
             .contains("0:a\n1:b\n2:c")
     };
     assert!(!survivors(5));
-    assert!(survivors(40));
+    assert!(survivors(65));
 }
 
 #[test]

@@ -138,7 +138,7 @@ fn a_violation_of_a_transaction_in_a_script_has_a_trace_for_all_commands() {
         folder.line(&format!("{explore} --shard {part}/2 --save part{part}"));
     }
     assert_eq!(folder.line("merge part0 part1").stdout, whole);
-    has("explore tx.ron --faults late=1", 2, &[]);
+    has("explore tx.ron --faults timeout=1", 2, &[]);
 }
 
 #[test]

@@ -43,6 +43,7 @@ fn a_pasted_table_is_compared_by_its_cells() {
         "against pasted-bom.txt\n",
         expect![[r#"
               t-0 Leader: 2 -> 1
+              note        this run has none of the random `faults`. `sim explore scenario.ron` adds them
             exit 1
         "#]],
     );

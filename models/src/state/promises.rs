@@ -5,8 +5,9 @@ use alloc::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::log::Log;
-use super::sums::{CommittedSum, Derived};
+use super::sums::CommittedSum;
 use crate::fact::Stored;
+use crate::terms::Derived;
 use crate::terms::ids::{BrokerId, Brokers, LeaderEpoch, Offset, RecordId, TopicId};
 use crate::terms::{Acks, Choice};
 

@@ -18,7 +18,7 @@ use crate::consensus::raft::rules::VoterIdentity;
 use crate::consensus::raft::{self, Log};
 use crate::message::{Msg, Standing};
 use crate::metadata::Cluster;
-use crate::state::sums::Derived;
+use crate::terms::Derived;
 use crate::terms::ids::{BrokerEpoch, BrokerId, Offset, Partition};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
 use crate::terms::{Mark, Silence, Timer};

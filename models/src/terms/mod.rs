@@ -3,6 +3,7 @@
 mod actions;
 pub mod choices;
 mod codes;
+mod derived;
 pub mod disks;
 pub mod faults;
 pub mod ids;
@@ -17,6 +18,7 @@ pub mod tiered;
 
 pub use actions::{BatchTimer, CoordinatorTimer, Disk, End, Event, Local, Mark, Moment, Silence, Timer};
 pub use codes::Code;
+pub use derived::Derived;
 pub use lanes::Lane;
 pub use records::{Batch, Header, PartitionResult, Records, Stamp};
 pub use settings::{Acks, Choice, Control, Election, TopicSettings, UncleanElection};

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use checker::damage::effect_clause;
 use checker::losses::CopyLossCause;
-use checker::properties::{Losses, find};
+use checker::properties::{Losses, find, no_acked_loss};
 use checker::watch::Violation;
 use models::terms::disks::DirectoryChange;
 use models::terms::ids::BrokerId;
@@ -69,7 +69,8 @@ pub fn explain(replayed: &ReplayedTrace<'_>, causality: &Causality, finding: &Fi
     let story = loss_of(replayed, causality, &finding.about);
     let mut roots = vec![last];
     roots.extend(story.iter().flat_map(Loss::named_steps));
-    let is_loss = find(&finding.property).is_some_and(|property| property.losses == Losses::OfLeader);
+    let is_loss = finding.property == no_acked_loss::ABOUT.name
+        || find(&finding.property).is_some_and(|property| property.losses == Losses::OfLeader);
     let loss = story.filter(|story| is_loss || !story.harms.is_empty());
     let slice = causality.slice(&roots);
     let is_fault = |step: &&usize| replayed.step(**step).is_some_and(|step| step.is_fault());

@@ -42,11 +42,7 @@ fn shell_script(opened: &LoadedTrace) -> Result<String, CallError> {
 
 /// Returns a trace as an animated picture.
 fn animated_svg(opened: &LoadedTrace, language: &'static str) -> Result<String, CallError> {
-    let replayed = if opened.trace.header.violated.is_some() {
-        opened.replayed()?
-    } else {
-        opened.replayed()?
-    };
+    let replayed = opened.replayed()?;
     let causality = Causality::of(&replayed);
     let explanation = opened.explanation(&replayed, &causality);
     let input = trace_input(opened, &replayed, &causality);

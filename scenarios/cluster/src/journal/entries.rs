@@ -105,10 +105,10 @@ pub enum AfterViolation {
 /// The extent of a power loss.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum PowerLoss {
-    /// The seed determines how many unflushed batches are lost.
+    /// The seed determines how many of the batches in the page cache are lost.
     #[default]
     Random,
-    /// All unflushed batches are lost. The seed determines the other choices.
+    /// All unflushed batches are lost, however old they are. The seed determines the other choices.
     Worst,
 }
 

@@ -13,8 +13,8 @@ use sim_core::{Input, Instant, Offer, Span};
 
 use crate::state::log;
 
-/// The age at which a batch is on the disk for certain.
-const WRITTEN_BACK: Span = Span::from_s(35);
+/// The age at which a batch counts as on the disk. The writing begins after 30 to 35 s, and a busy disk gets the rest of the minute.
+const WRITTEN_BACK: Span = Span::from_s(60);
 
 /// Appends within this time count as one, with the time of the last.
 const RESOLUTION: Span = Span::from_ms(500);

@@ -75,10 +75,10 @@ impl Chooser for SeededChooser {
         if what != UNFLUSHED_BATCHES_LOST {
             return Seeded(&mut self.stream).choose(what, of);
         }
-        let lost_max = self.dirty_batches.pop_front().unwrap_or(u32::MAX).min(of - 1);
+        let dirty = self.dirty_batches.pop_front().unwrap_or(u32::MAX).min(of - 1);
         match self.power_loss {
-            PowerLoss::Worst => lost_max,
-            PowerLoss::Random => Seeded(&mut self.stream).choose(what, lost_max + 1),
+            PowerLoss::Worst => of - 1,
+            PowerLoss::Random => Seeded(&mut self.stream).choose(what, dirty + 1),
         }
     }
 

@@ -9,6 +9,7 @@ mod long;
 mod operator;
 mod other_cluster;
 mod repeat;
+mod repeated_transactions;
 mod sampled;
 mod script;
 mod shorten;
@@ -317,7 +318,7 @@ struct Player<'p, 'w> {
     begun: usize,
     client_violations: Vec<ClientViolation>,
     /// The transactional producers of a load.
-    transactions: Vec<load::Transactions>,
+    transactions: Vec<repeated_transactions::Transactions>,
 }
 
 impl<'p, 'w> Player<'p, 'w> {

@@ -7,24 +7,26 @@ use checker::explore::{Found, RunOutcome, SamplerKind, SeedRunner, Source};
 use checker::sample::strategy::{Planned, plan_in_time};
 use checker::shrink::{Experiment, Shrunk, shrink};
 use checker::watch::Violation;
+use checker::witness::Reached;
 use models::config::{Config, TimeModel};
 use models::terms::faults::Fault;
 use sim_core::Span;
 use sim_formats::build::{ClusterSetup, Refusal, build, names};
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::load::check;
-use sim_formats::scenario::schema::{Expectation, Faults, Scenario};
+use sim_formats::scenario::schema::{Acks, Client, Expectation, Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::time_span::TimeSpan;
 
 use super::{Manner, Options, Played, Player, Until, play, play_and, played};
+use crate::clients::workload_duration;
 use crate::journal::{AfterViolation, Ended, IsStopped};
 use crate::losses::gone;
 use crate::random_faults::{FaultDriver, FaultKind, Injected, Menu, aimed_round, timed, undoes};
 
 /// A scenario with a script and a fault budget. Each seed plays it with other faults in `meanwhile`.
 ///
-/// With an even seed, they come at random times. With an odd one, they wait for dangerous moments, as those of a long run do.
+/// They come at random times. If that does no harm, some seeds play it again, and let the faults wait for dangerous moments.
 pub struct Script<'s> {
     scenario: &'s Scenario,
     built: ClusterSetup,
@@ -90,23 +92,26 @@ impl<'s> Script<'s> {
         })
     }
 
-    /// Returns the events of the random faults of a seed, in the order of their times.
+    /// Returns the events of the faults that a seed puts at random times, in the order of these times.
     pub fn faults(&self, seed: u64) -> Vec<Event> {
-        Injected::events(&self.injected(seed, &|| false))
+        let at_its_time = |planned: &Planned| {
+            let (kind, offers) = &self.menu.kinds[planned.kind];
+            Injected {
+                kind: Some(*kind),
+                events: timed(&offers[planned.fault], planned.begin, planned.end),
+            }
+        };
+        Injected::events(&self.plan(seed).iter().map(at_its_time).collect::<Vec<_>>())
     }
 
-    fn injected(&self, seed: u64, is_stopped: IsStopped<'_>) -> Vec<Injected> {
+    /// Returns the events of the same faults at dangerous moments. `None` if this seed does not aim them.
+    pub fn aimed_faults(&self, seed: u64, is_stopped: IsStopped<'_>) -> Option<Vec<Event>> {
+        // A random time hardly ever falls between the response to such a producer and the next fetch.
+        let mut producers = self.scenario.clients.iter().filter_map(Client::writes);
+        let has_early_acks = producers.any(|(acks, _)| acks == Acks::One);
         let plan = self.plan(seed);
-        if seed.is_multiple_of(2) || plan.is_empty() {
-            let at_its_time = |planned: &Planned| {
-                let (kind, offers) = &self.menu.kinds[planned.kind];
-                let events = timed(&offers[planned.fault], planned.begin, planned.end);
-                Injected {
-                    kind: Some(*kind),
-                    events,
-                }
-            };
-            return plan.iter().map(at_its_time).collect();
+        if plan.is_empty() || seed.is_multiple_of(2) && !has_early_acks {
+            return None;
         }
 
         let options = Options {
@@ -120,11 +125,12 @@ impl<'s> Script<'s> {
             &options,
             None,
         );
-        let rounds = [aimed_round(&self.menu, plan, self.lasts, seed)].into();
+        let writes_last = workload_duration(&self.built.config);
+        let rounds = [aimed_round(&self.menu, plan, (writes_last, self.lasts), seed)].into();
         let driver = FaultDriver::new(self.menu.clone(), None, rounds, player.cluster.guide().begin());
         player.cluster.add_random_faults(driver);
         player.play();
-        player.driver().take_injected().0
+        Some(Injected::events(&player.driver().take_injected().0))
     }
 
     fn plan(&self, seed: u64) -> Vec<Planned> {
@@ -150,14 +156,32 @@ impl<'s> Script<'s> {
 
     /// Plays the script with the faults of a seed, up to its first violation.
     pub fn play(&self, seed: u64) -> Played {
-        self.play_until(seed, &|| false)
+        self.worst_play(seed, &|| false).0
     }
 
-    fn play_until(&self, seed: u64, is_stopped: IsStopped<'_>) -> Played {
+    /// Returns the play of a seed that does harm, or else its first one. Also returns the steps and the goals of all its plays.
+    fn worst_play(&self, seed: u64, is_stopped: IsStopped<'_>) -> (Played, u64, Reached) {
+        let does_harm = |played: &Played| played.violation.is_some() || gone(&played.losses) > 0;
+        let first = self.play_with(self.faults(seed), seed, is_stopped);
+        let (steps, reached) = (first.decisions.len() as u64, first.reached);
+        if does_harm(&first) || first.ended == Ended::Interrupted {
+            return (first, steps, reached);
+        }
+        let Some(aimed) = self.aimed_faults(seed, is_stopped) else {
+            return (first, steps, reached);
+        };
+
+        let second = self.play_with(aimed, seed, is_stopped);
+        let (steps, reached) = (
+            steps + second.decisions.len() as u64,
+            Reached(reached.0 | second.reached.0),
+        );
+        (if does_harm(&second) { second } else { first }, steps, reached)
+    }
+
+    fn play_with(&self, faults: Vec<Event>, seed: u64, is_stopped: IsStopped<'_>) -> Played {
         let mut scenario = self.scenario.clone();
-        scenario
-            .meanwhile
-            .extend(Injected::events(&self.injected(seed, is_stopped)));
+        scenario.meanwhile.extend(faults);
         let manner = Manner {
             after_violation: AfterViolation::Stop,
             is_stopped: Some(is_stopped),
@@ -178,12 +202,12 @@ impl<'s> Script<'s> {
     }
 
     fn run(&self, seed: u64) -> RunOutcome {
-        let played = self.play_until(seed, self.is_stopped);
+        let (played, events, reached) = self.worst_play(seed, self.is_stopped);
         let repeated = played.repeated.iter().map(|(_, count)| *count);
         let has_ended = played.ended != Ended::Interrupted;
         RunOutcome {
             seed,
-            events: played.decisions.len() as u64,
+            events,
             lost: if has_ended {
                 played.lost_without_violation() as u64
             } else {
@@ -191,7 +215,7 @@ impl<'s> Script<'s> {
             },
             repeated: if has_ended { repeated.max().unwrap_or(0) } else { 0 },
             is_restless: played.ended.is_undecided(),
-            reached: played.reached,
+            reached,
             reads: played.built.config.reads.bits(),
             found: played.violation.map(|violation| Found {
                 violation,

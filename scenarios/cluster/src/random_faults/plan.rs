@@ -140,8 +140,14 @@ pub(crate) fn rounds(rates: &FaultRates, brokers: usize, lasts: Span, seed: u64)
     rounds
 }
 
-/// Aims the faults that a seed has planned for a script of this length. A fault then waits for its moment, from some time before its own.
-pub(crate) fn aimed_round(menu: &Menu, mut planned: Vec<Planned>, lasts: Span, seed: u64) -> Round {
+/// Aims the faults that a seed has planned for a script, given how long its producers write and how long it lasts. A fault then waits for
+/// its moment, from some time before its own.
+pub(crate) fn aimed_round(
+    menu: &Menu,
+    mut planned: Vec<Planned>,
+    (writes_last, lasts): (Span, Span),
+    seed: u64,
+) -> Round {
     let mut dice = Dice(Stream::new(seed, Purpose::Schedule));
     planned.sort_by_key(|fault| fault.begin);
 
@@ -158,7 +164,12 @@ pub(crate) fn aimed_round(menu: &Menu, mut planned: Vec<Planned>, lasts: Span, s
             }
         }
         previous = fault.begin;
-        let aim = if dice.is_one_in(2) {
+        // The other moments come only after a fault.
+        let is_first = strikes.is_empty();
+        if is_first && writes_last > Span::ZERO {
+            pause = pause.min(dice.up_to(Span::from_us(writes_last.as_us() / 2)));
+        }
+        let aim = if is_first || dice.is_one_in(2) {
             Aim::Acknowledgement
         } else {
             dice.one_of(&AIMS)
@@ -170,7 +181,7 @@ pub(crate) fn aimed_round(menu: &Menu, mut planned: Vec<Planned>, lasts: Span, s
             choice: fault.fault as u32,
             ..dice.strike(kind, Some(aim))
         };
-        if !dice.is_one_in(4) {
+        if is_first || !dice.is_one_in(4) {
             strikes.push(Strike {
                 lasts,
                 ..dice.lead_in(&mut strike)

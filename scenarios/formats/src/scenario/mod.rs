@@ -57,6 +57,7 @@ mod revisions;
 pub mod schema;
 pub mod settings;
 pub mod start_state;
+mod steady_load;
 pub mod syntax;
 mod topic;
 pub mod validate;

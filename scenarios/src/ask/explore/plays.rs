@@ -81,9 +81,12 @@ fn later_loss(search: &Search<'_>, script: &Script<'_>, first: &FirstViolation) 
     let plays = (LATER_STEPS / first.steps_before.max(1)).clamp(1, LATER_PLAYS_MAX);
     let seeds = (0..plays as u64).map(|number| first.seed.unwrap_or(0).wrapping_add(number));
     let failing = seeds.take_while(|_| search.host.stop().is_none()).find_map(|seed| {
-        let mut scenario = counting.clone();
-        scenario.meanwhile.extend(script.faults(seed));
-        FailingPlay::of(&scenario, seed)
+        let with = |faults| {
+            let mut scenario = counting.clone();
+            scenario.meanwhile.extend(faults);
+            FailingPlay::of(&scenario, seed)
+        };
+        with(script.faults(seed)).or_else(|| with(script.aimed_faults(seed, &|| false)?))
     })?;
     Some(with_needed_faults(search, &failing.play()))
 }

@@ -15,11 +15,14 @@ use sim_tools::groups::Protocol;
 use sim_tools::ids::NodeId;
 
 use super::Adjust;
-use super::setup::{one_of, with_load};
 use crate::diagnosis::case::first_error;
 
 const NAME: &str = "drawn";
 const TOPIC: &str = "t";
+
+pub(super) fn one_of<T: Copy>(dice: &mut Stream, items: &[T]) -> T {
+    *dice.pick(items).expect("a table is not empty")
+}
 
 /// Returns a scenario that stands for the newest release.
 pub(super) fn newest() -> Scenario {
@@ -53,7 +56,7 @@ fn can_run(scenario: &Scenario) -> bool {
         lasts: TimeSpan::from_micros(1),
         retained: None,
     };
-    let loaded = with_load(scenario, load);
+    let loaded = scenario.under_load(load);
     first_error(&loaded).is_none() && build(&loaded, Some(TimeModel::Clock)).is_ok()
 }
 

@@ -4,12 +4,11 @@ use models::terms::faults::Fault;
 use sim_cluster::random_faults::{FaultKind, FaultLimit, FaultRates};
 use sim_core::{Purpose, Span, Stream};
 use sim_formats::build::{Refusal, span};
-use sim_formats::scenario::event::Event;
-use sim_formats::scenario::schema::{Bounds, Client, Load, Scenario};
+use sim_formats::scenario::schema::{Client, Load, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind};
-use sim_text::input::time_span::TimeSpan;
 
-use super::{LongRuns, drawn, fault_name};
+use super::drawn::{self, one_of};
+use super::{LongRuns, fault_name};
 use crate::diagnosis::case::first_error;
 
 const ADMIN: FaultKind = FaultKind::OfCluster(Fault::Admin);
@@ -44,10 +43,6 @@ const DRAWN_KINDS: [Fault; 14] = [
     Fault::FullDisk,
 ];
 
-pub(super) fn one_of<T: Copy>(dice: &mut Stream, items: &[T]) -> T {
-    *dice.pick(items).expect("a table is not empty")
-}
-
 /// Returns the scenario of a seed with its load, and its faults.
 pub(super) fn of_seed(question: &LongRuns, given: &Scenario, seed: u64) -> Result<(Scenario, FaultRates), Refusal> {
     let mut dice = Stream::new(seed, Purpose::Rest);
@@ -80,28 +75,9 @@ pub(super) fn of_seed(question: &LongRuns, given: &Scenario, seed: u64) -> Resul
         lasts: question.lasts,
         retained: scenario.load.as_ref().and_then(|load| load.retained).or(Some(retained)),
     };
-    let scenario = with_load(&scenario, load);
+    let scenario = scenario.under_load(load);
     refuse_unfit(&scenario)?;
     Ok((scenario, rates))
-}
-
-/// Returns the scenario for a timed run with this load. The load takes the place of its bounds, and of the waits that end its script.
-pub(super) fn with_load(scenario: &Scenario, load: Load) -> Scenario {
-    let mut scenario = Scenario {
-        clock: None,
-        bounds: Bounds::default(),
-        ..scenario.clone()
-    };
-    while scenario
-        .script
-        .pop_if(|event| matches!(event, Event::Wait(_) | Event::Settle { .. }))
-        .is_some()
-    {}
-    if scenario.script.is_empty() {
-        scenario.script.push(Event::Wait(TimeSpan::from_micros(1_000_000)));
-    }
-    scenario.set_load(load);
-    scenario
 }
 
 fn refusal(message: String, help: &str) -> Refusal {

@@ -31,16 +31,29 @@ pub(super) fn of(reproduction: &Reproduction, entries: &[Entry], reason: &str) -
 
     let omitted = events.len().saturating_sub(EVENTS_MAX);
     let earlier = (omitted > 0).then(|| format!("{} of the scenario come first", counted(omitted, "event")));
-    let seconds = |time: Span| format!("{}.{:03} s", time.as_us() / 1_000_000, time.as_us() / 1_000 % 1_000);
     let sentences = events
         .into_iter()
         .skip(omitted)
-        .map(|(time, words)| format!("at {}, {words}", seconds(time)));
+        .map(|(time, words)| format!("at {}, {words}", exact_time(time)));
     earlier
         .into_iter()
         .chain(sentences)
         .chain([reason.to_owned()])
         .collect()
+}
+
+/// Returns a virtual time with its milliseconds, such as `2.101 s` or `7 h 6 min 5.544 s`.
+fn exact_time(time: Span) -> String {
+    let ms = time.as_us() / 1_000;
+    match ms / 3_600_000 {
+        0 => format!("{}.{:03} s", ms / 1_000, ms % 1_000),
+        hours => format!(
+            "{hours} h {} min {}.{:03} s",
+            ms / 60_000 % 60,
+            ms / 1_000 % 60,
+            ms % 1_000
+        ),
+    }
 }
 
 /// Returns the line of a new leader for the partition that the reason is about.
@@ -67,7 +80,14 @@ fn election(entry: &Entry, reproduction: &Reproduction, reason: &str) -> Option<
     let is_named = reason
         .split(|letter: char| letter.is_whitespace() || "(),:".contains(letter))
         .any(|word| word == partition);
-    (is_only_one || is_named).then(|| (*time, format!("the controller elects broker {leader} for {partition}")))
+    let words = if is_only_one || is_named {
+        format!("broker {leader} becomes the leader of {partition}")
+    } else if reason.contains(&format!("leader {leader} ")) {
+        format!("broker {leader} becomes the leader")
+    } else {
+        return None;
+    };
+    Some((*time, words))
 }
 
 fn words(scenario: &Scenario, event: &Event) -> String {
