@@ -43,7 +43,6 @@ fn a_pasted_table_is_compared_by_its_cells() {
         "against pasted-bom.txt\n",
         expect![[r#"
               t-0 Leader: 2 -> 1
-              note        this run has none of the random `faults`. `sim explore scenario.ron` adds them
             exit 1
         "#]],
     );
@@ -81,6 +80,7 @@ fn an_expected_table_may_have_other_line_ends_spaces_and_encoding() {
         "pasted-bom.txt differs (stored -> now)\n",
         expect![[r#"
               t-0 Leader: 2 -> 1
+              note        this run has none of the random `faults`. `sim explore scenario.ron` adds them
             exit 1
         "#]],
     );

@@ -98,6 +98,7 @@ pub const HEADINGS: &[(&str, &[&str])] = &[
         &[
             "models/src/coordinator/",
             "models/src/hosting/",
+            "scenarios/cluster/src/cluster/load.rs",
             "scenarios/cluster/src/coordinators/",
             "scenarios/cluster/src/applications/",
         ],
