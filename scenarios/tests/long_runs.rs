@@ -50,7 +50,7 @@ fn scenario(seed: u64) -> Scenario {
         Consumer(id: "reader", topic: "t", reset: Earliest),
     ],
     script: [Wait("1s")],
-    load: (rate: 4, lasts: "40s", retained: 12),
+    load: (rate: 3, lasts: "150s", retained: 40),
     faults: (crash: 1, power: 1, wipe: 1, stop: 1, pause: 1, cut: 1, late: 1),
 )"#
     );
