@@ -315,7 +315,7 @@ impl History {
             });
             let is_skipped = |(at, record): &&(Offset, RecordId)| {
                 let reading = self.readings.get(partition).filter(|_| Some(at.0.into()) < committed);
-                reading.is_some_and(|own| own.first <= Some(*at) && !own.records.contains_key(record))
+                reading.is_some_and(|read| read.first <= Some(*at) && !read.records.contains_key(record))
             };
             let count = records.iter().filter(is_skipped).count() as u64;
             group

@@ -6,7 +6,7 @@
 //! settle, so use `.wait until`, which fails after two virtual minutes by default. Tools can read only the files that
 //! earlier commands have written.
 //!
-//! `.power` loses a random part of the unflushed records, and only a clean shutdown or `flush.messages=1` flushes.
+//! `.power` loses a random part of the last minute's unflushed records. Only a clean shutdown or `flush.messages=1` flushes.
 
 pub(crate) mod chaos;
 mod condition;

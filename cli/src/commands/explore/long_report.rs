@@ -29,6 +29,8 @@ impl LongReport<'_> {
     /// Returns the command that repeats the run of a seed. Unless it accepts the same damage, a run would end earlier.
     fn again(&self, seed: u64) -> String {
         let args = self.args;
+        let needs_acceptance = self.needs_acceptance(seed);
+        let fail_on = if needs_acceptance { args.fail_on } else { None };
         let again = Again::new("explore", args.scenario.as_deref(), self.settings)
             .each("for", args.lasts)
             .each("rate", args.rate)
@@ -37,8 +39,8 @@ impl LongReport<'_> {
             .list("faults", &args.faults)
             .each("property", &args.property)
             .choice("expect", args.expect)
-            .choice("fail-on", args.fail_on.filter(|_| self.needs_acceptance(seed)))
-            .switch("keep-going", args.keep_going && self.needs_acceptance(seed))
+            .choice("fail-on", fail_on)
+            .switch("keep-going", args.keep_going && needs_acceptance)
             .switch("no-shrink", args.no_shrink)
             .each("seed", [seed]);
         outcomes::label_and_text(again.line()).1

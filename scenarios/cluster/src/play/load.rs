@@ -41,7 +41,9 @@ impl Player<'_, '_> {
         while !self.is_over() && !has_ended(self) {
             let next_turn = self.cluster.now() + TURN;
             self.transact(per_record);
-            if let Some(records) = retained.filter(|_| !self.is_over()) {
+            if let Some(records) = retained
+                && !self.is_over()
+            {
                 self.cluster.retain(records);
             }
             self.cluster.run(next_turn, &Goal::Time);
