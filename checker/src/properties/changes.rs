@@ -16,6 +16,42 @@ pub(crate) type Offsets = Range<Offset>;
 
 pub(crate) const ALL_OFFSETS: Offsets = Offset::ZERO..Offset(u32::MAX);
 
+/// A way in which a step can add to a partition, without changing what it had.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Growth {
+    /// A replica appends records.
+    Append,
+    /// The high watermark of a replica rises.
+    HighWatermark,
+    /// A leader commits records, which can also end the excuses for their offsets.
+    Commit,
+    Acknowledgement,
+    /// A consumer gets a response.
+    Read,
+}
+
+/// A set of kinds of changes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ChangeKinds(u8);
+
+impl ChangeKinds {
+    pub(crate) const NONE: Self = Self(0);
+    pub(crate) const ALL: Self = Self(u8::MAX);
+    /// A step that neither adds nor removes records, such as a checkpoint. Only an instance without a monitor can fail by it.
+    pub(crate) const MINOR: Self = Self(1 << 6);
+    /// Any change other than growth, such as an election or a truncation.
+    const UPHEAVAL: Self = Self(1 << 7);
+
+    #[must_use]
+    pub(crate) const fn with(self, growth: Growth) -> Self {
+        Self(self.0 | 1 << growth as u8)
+    }
+
+    pub(crate) fn meets(self, other: Self) -> bool {
+        self.0 & other.0 != 0
+    }
+}
+
 type At<'a, P> = <<P as Property<Kafka>>::View as View<Kafka>>::At<'a>;
 
 /// A view whose slots tell its key.
@@ -26,6 +62,9 @@ pub(crate) trait Keyed: View<Kafka> {
 pub(crate) trait Incremental: Property<Kafka, View: Keyed> + 'static {
     /// What an instance keeps from one step to the next.
     type Memory: Default + Clone + Send + Sync;
+
+    /// The kinds of growth that can make an instance fail. `None` if it is checked after each change of its slots.
+    const FAILS_BY: Option<&'static [Growth]> = None;
 
     /// Returns false if the instance holds whatever is appended or promised, such as one about leaders at a follower.
     fn applies(_at: &At<'_, Self>) -> bool {
@@ -49,20 +88,11 @@ pub(crate) trait Incremental: Property<Kafka, View: Keyed> + 'static {
     }
 }
 
-/// What a monitor has found in a step.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Standing {
-    Holds,
-    /// The instance does not apply. That stays so while the logs of its partition only grow.
-    Dormant,
-    /// It has failed, or has no monitor.
-    Unknown,
-}
-
 /// An instance of a property with its memory, as it follows one run.
 pub trait Monitor: Send + Sync {
-    /// Checks the last step. Without `offsets`, anything may have changed.
-    fn check(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> Standing;
+    /// Checks the last step. Without `offsets`, anything may have changed. Returns the kinds of changes that can make the instance
+    /// fail from now on, or `None` if it has failed.
+    fn check(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> Option<ChangeKinds>;
 
     fn boxed_clone(&self) -> Box<dyn Monitor>;
 }
@@ -89,18 +119,17 @@ struct MonitorOf<P: Incremental> {
 }
 
 impl<P: Incremental> Monitor for MonitorOf<P> {
-    fn check(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> Standing {
+    fn check(&mut self, config: &Config, values: &[&Value], offsets: Option<Offsets>) -> Option<ChangeKinds> {
         if offsets.is_none() {
             self.memory = P::Memory::default();
         }
         let at = P::View::bind(self.key, values);
         if !P::applies(&at) {
-            return Standing::Dormant;
+            return Some(ChangeKinds::UPHEAVAL);
         }
-        match P::check_changes(config, at, offsets.unwrap_or(ALL_OFFSETS), &mut self.memory) {
-            Ok(()) => Standing::Holds,
-            Err(_) => Standing::Unknown,
-        }
+        P::check_changes(config, at, offsets.unwrap_or(ALL_OFFSETS), &mut self.memory).ok()?;
+        let with_upheavals = |all: &[Growth]| all.iter().copied().fold(ChangeKinds::UPHEAVAL, ChangeKinds::with);
+        Some(P::FAILS_BY.map_or(ChangeKinds::ALL, with_upheavals))
     }
 
     fn boxed_clone(&self) -> Box<dyn Monitor> {

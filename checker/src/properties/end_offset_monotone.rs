@@ -12,6 +12,7 @@ use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, ledger, replicas, was_made_again};
 
 /// Claim, formula, assumptions and source.
@@ -41,11 +42,24 @@ impl Property<Kafka> for EndOffsetMonotone {
         replicas(config)
     }
 
-    fn check(_config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+    fn check(config: &Config, at: OneReplica<'_>) -> Result<(), Failure> {
+        Self::check_all(config, at)
+    }
+}
+
+impl Incremental for EndOffsetMonotone {
+    type Memory = ();
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Read, Growth::Commit]);
+
+    fn applies(at: &OneReplica<'_>) -> bool {
+        at.leads()
+    }
+
+    fn check_changes(_: &Config, at: OneReplica<'_>, _: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let (promises, end) = (at.promises(), at.log.end());
         let shown = promises.shown_end;
         let excused = || (end.0..shown.0).any(|offset| at.loss_is_declared(Offset(offset)));
-        if !at.leads() || end >= shown || excused() {
+        if end >= shown || excused() {
             return Ok(());
         }
         let reason = format!(

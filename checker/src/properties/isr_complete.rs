@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -41,6 +41,7 @@ impl Property<Kafka> for IsrComplete {
 
 impl Incremental for IsrComplete {
     type Memory = ();
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Commit]);
 
     fn check_changes(_: &Config, at: OneReplica<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let promises = at.promises();

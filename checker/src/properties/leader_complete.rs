@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -40,6 +40,7 @@ impl Property<Kafka> for LeaderComplete {
 
 impl Incremental for LeaderComplete {
     type Memory = ();
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Commit]);
 
     fn applies(at: &OneReplica<'_>) -> bool {
         at.leads()

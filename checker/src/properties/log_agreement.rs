@@ -8,7 +8,7 @@ use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{TwoReplicas, found, pairs};
 
 /// Claim, formula, assumptions and source.
@@ -41,6 +41,7 @@ impl Property<Kafka> for LogAgreement {
 
 impl Incremental for LogAgreement {
     type Memory = ();
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::HighWatermark, Growth::Commit]);
 
     fn check_changes(_: &Config, at: TwoReplicas<'_>, offsets: Offsets, _: &mut Self::Memory) -> Result<(), Failure> {
         let lossy = at.ledger.is_lossy(at.one) || at.ledger.is_lossy(at.other);

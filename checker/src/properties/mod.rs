@@ -123,7 +123,7 @@ pub const PROPERTIES: &[Entry] = &[
     steps(no_cut_below_hw::ABOUT, no_cut_below_hw::check, &[Writes, Followers], BrokenInvariant),
     incremental::<reads_stable::ReadsStable>(reads_stable::ABOUT, &[Writes, Consumer], ReadThenGone).keeps(Kept::Read),
     steps(reads_below_hw::ABOUT, reads_below_hw::check, &[Reads], BrokenInvariant),
-    states::<end_offset_monotone::EndOffsetMonotone>(end_offset_monotone::ABOUT, &[Writes], BrokenInvariant)
+    incremental::<end_offset_monotone::EndOffsetMonotone>(end_offset_monotone::ABOUT, &[Writes], BrokenInvariant)
         .and_steps(end_offset_monotone::check),
     steps(no_silent_skip::ABOUT, no_silent_skip::check, &[Writes, Consumer], SkippedOffset),
     steps(no_needless_reset::ABOUT, no_needless_reset::check, &[Writes, Consumer], BrokenInvariant),

@@ -8,7 +8,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -41,6 +41,7 @@ impl Property<Kafka> for NoAckedLoss {
 
 impl Incremental for NoAckedLoss {
     type Memory = ();
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Acknowledgement, Growth::Commit]);
 
     fn applies(at: &OneReplica<'_>) -> bool {
         at.leads()

@@ -8,7 +8,7 @@ use models::terms::ids::{BrokerId, Offset, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 /// Claim, formula, assumptions and source.
@@ -43,6 +43,7 @@ impl Property<Kafka> for NoCommittedLoss {
 
 impl Incremental for NoCommittedLoss {
     type Memory = ();
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Acknowledgement, Growth::Commit]);
 
     fn applies(at: &OneReplica<'_>) -> bool {
         at.leads()

@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 use super::workloads::{Workloads, insert_sorted};
 
@@ -38,6 +38,7 @@ impl Property<Kafka> for NoDuplicate {
 
 impl Incremental for NoDuplicate {
     type Memory = Workloads<Vec<RecordId>>;
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Append]);
 
     fn applies(at: &OneReplica<'_>) -> bool {
         at.leads()
@@ -57,6 +58,7 @@ impl Incremental for NoDuplicate {
 }
 
 /// Adds a record of the leader to the sorted ones before it, and fails if it is among them.
+#[inline]
 pub(super) fn must_be_new(
     at: &OneReplica<'_>,
     seen: &mut Vec<RecordId>,

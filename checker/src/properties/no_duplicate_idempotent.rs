@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::no_duplicate::must_be_new;
 use super::shared::{OneReplica, of_idempotent};
 use super::workloads::Workloads;
@@ -41,6 +41,7 @@ impl Property<Kafka> for NoDuplicateIdempotent {
 
 impl Incremental for NoDuplicateIdempotent {
     type Memory = Workloads<Vec<RecordId>>;
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Append, Growth::Commit]);
 
     fn applies(at: &OneReplica<'_>) -> bool {
         at.leads()

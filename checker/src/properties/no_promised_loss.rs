@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 
 pub(super) const ABOUT: About = About {
@@ -38,6 +38,7 @@ impl Property<Kafka> for NoPromisedLoss {
 
 impl Incremental for NoPromisedLoss {
     type Memory = ();
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Acknowledgement, Growth::Commit]);
 
     fn applies(at: &OneReplica<'_>) -> bool {
         at.leads()

@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Partition};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, replicas};
 use crate::clients::{Clients, VanishedRecord};
 
@@ -39,6 +39,7 @@ impl Property<Kafka> for NoReadLoss {
 
 impl Incremental for NoReadLoss {
     type Memory = ();
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Read, Growth::Commit]);
 
     fn applies(at: &OneReplica<'_>) -> bool {
         at.leads()

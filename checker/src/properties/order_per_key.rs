@@ -7,7 +7,7 @@ use models::terms::ids::{BrokerId, Partition, RecordId};
 use sim_core::{Failure, Property};
 
 use super::About;
-use super::changes::{Incremental, Offsets};
+use super::changes::{Growth, Incremental, Offsets};
 use super::shared::{OneReplica, of_idempotent, replicas};
 use super::workloads::Workloads;
 
@@ -44,6 +44,7 @@ impl Property<Kafka> for OrderPerKey {
 
 impl Incremental for OrderPerKey {
     type Memory = Workloads<Vec<RecordId>>;
+    const FAILS_BY: Option<&'static [Growth]> = Some(&[Growth::Append]);
 
     fn applies(at: &OneReplica<'_>) -> bool {
         at.leads()

@@ -32,23 +32,39 @@ impl<T> Workloads<T> {
             return Ok(());
         }
 
-        for (offset, record, _) in at.log.records(from, end) {
-            let mut producers = self.producers.iter();
-            let known = producers.position(|(records, _)| records.contains(&record.0));
-            let position = known.or_else(|| {
-                let (client, records) = config.workload_with(record)?;
-                self.producers.push((records, first_notes(client)));
-                Some(self.producers.len() - 1)
-            });
-            if let Some(notes) = position.and_then(|position| self.producers[position].1.as_mut()) {
-                check(notes, offset, record)?;
+        for batch in at.log.batches_from(from) {
+            for (offset, record) in batch.offsets() {
+                if offset >= from
+                    && let Some(notes) = self.notes_for(config, record, &first_notes)
+                {
+                    check(notes, offset, record)?;
+                }
             }
         }
         Ok(())
     }
+
+    /// Returns the notes about the producer of a record.
+    #[inline]
+    fn notes_for(
+        &mut self,
+        config: &Config,
+        record: RecordId,
+        first_notes: impl Fn(ClientId) -> Option<T>,
+    ) -> Option<&mut T> {
+        let mut producers = self.producers.iter();
+        let known = producers.position(|(records, _)| records.contains(&record.0));
+        let position = known.or_else(|| {
+            let (client, records) = config.workload_with(record)?;
+            self.producers.push((records, first_notes(client)));
+            Some(self.producers.len() - 1)
+        })?;
+        self.producers[position].1.as_mut()
+    }
 }
 
 /// Adds a record to a sorted list, and returns false if it was there before. The records of a producer usually rise.
+#[inline]
 pub(super) fn insert_sorted(records: &mut Vec<RecordId>, record: RecordId) -> bool {
     if records.last().is_none_or(|last| *last < record) {
         records.push(record);
