@@ -252,6 +252,35 @@ impl Latency {
     }
 }
 
+/// The latencies of the messages of one run.
+#[derive(Clone, Debug)]
+pub(crate) struct Latencies {
+    stream: Stream,
+    /// The samples of fixed latencies since the last random one. Most runs have no other, and so never need their words.
+    undrawn: u64,
+}
+
+impl Latencies {
+    pub(crate) fn new(seed: u64) -> Self {
+        Self {
+            stream: Stream::new(seed, Purpose::Network),
+            undrawn: 0,
+        }
+    }
+
+    #[inline]
+    pub(crate) fn sample(&mut self, latency: Latency) -> Span {
+        if latency == Latency::fixed(latency.base_us) {
+            self.undrawn += 1;
+            return Span::from_us(latency.base_us.into());
+        }
+        for _ in 0..core::mem::take(&mut self.undrawn) {
+            Latency::fixed(0).sample(&mut self.stream);
+        }
+        latency.sample(&mut self.stream)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use alloc::vec::Vec;

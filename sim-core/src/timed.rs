@@ -1,12 +1,12 @@
 //! The discrete-event scheduler: a virtual clock, an agenda, and a random latency per message.
 //! It drives the same world as all other drivers. Times are part of the scheduler, never of a state.
 
+mod agenda;
 mod skip;
 mod table;
 
-use alloc::collections::{BinaryHeap, VecDeque};
+use alloc::collections::VecDeque;
 use alloc::vec::Vec;
-use core::cmp::Ordering;
 
 use crate::chooser::Chooser;
 use crate::context::Since;
@@ -14,10 +14,11 @@ use crate::model::Model;
 use crate::offer::{Action, Offer, Op};
 use crate::offers::Offers;
 use crate::queue::Hold;
-use crate::rng::{Latency, Purpose, Stream};
+use crate::rng::{Latencies, Latency};
 use crate::shared::Shared;
 use crate::time::{Instant, Span};
 use crate::world::{Grow, Scratch, World};
+use agenda::{Agenda, Due, Entry, Turn};
 use table::Table;
 
 /// The interval at which a suspended action is retried, such as a delivery over a cut link or a timer of a suspended
@@ -28,44 +29,6 @@ const SUSPENDED_RETRY: Span = Span::from_ms(20);
 fn next_beat(first: Instant, period: Span, earliest: Instant) -> Instant {
     let beats = earliest.saturating_since(first).as_us().div_ceil(period.as_us());
     first + period * beats
-}
-
-/// A delivery or a timer that is due.
-#[derive(Clone, Debug)]
-enum Due<M: Model> {
-    Lane(usize),
-    Overdue(usize),
-    Timer(M::Node, M::Timer),
-}
-
-/// The time when an entry is due, and a sequence number. The sequence number breaks ties and makes turns unique.
-type Turn = (Instant, u64);
-
-/// An entry of the agenda. Entries are in reverse order of their turns, because `BinaryHeap` pops the greatest one.
-#[derive(Clone, Debug)]
-struct Entry<M: Model> {
-    turn: Turn,
-    due: Due<M>,
-}
-
-impl<M: Model> PartialEq for Entry<M> {
-    fn eq(&self, other: &Self) -> bool {
-        self.turn == other.turn
-    }
-}
-
-impl<M: Model> Eq for Entry<M> {}
-
-impl<M: Model> PartialOrd for Entry<M> {
-    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
-        Some(self.cmp(other))
-    }
-}
-
-impl<M: Model> Ord for Entry<M> {
-    fn cmp(&self, other: &Self) -> Ordering {
-        other.turn.cmp(&self.turn)
-    }
 }
 
 /// The expiry of a timer. A timer that is armed again keeps its old entry on the agenda. When that entry comes up, it
@@ -88,7 +51,7 @@ pub struct Timed<'m, M: Model> {
     pub scratch: Scratch<M>,
     now: Instant,
     sequence: u64,
-    agenda: BinaryHeap<Entry<M>>,
+    agenda: Agenda<M>,
     /// The arrival times of all messages, for each slot that is a queue.
     lanes: Vec<VecDeque<Instant>>,
     /// Whether the first arrival is a disconnect, for each slot that is a queue.
@@ -99,7 +62,7 @@ pub struct Timed<'m, M: Model> {
     deadlines: Table<(M::Node, M::Timer), Deadline>,
     moments: Table<(M::Node, M::Moment), Instant>,
     latency: fn(&M::Config, M::Slot) -> Latency,
-    network: Stream,
+    network: Latencies,
     /// The last offer, whose memory the next one reuses.
     offer: Option<Offer<M>>,
 }
@@ -112,7 +75,7 @@ impl<'m, M: Model> Timed<'m, M> {
             scratch: Scratch::default(),
             now: Instant::ZERO,
             sequence: 0,
-            agenda: BinaryHeap::new(),
+            agenda: Agenda::new(),
             lanes: Vec::new(),
             broken: Vec::new(),
             detours: Vec::new(),
@@ -120,7 +83,7 @@ impl<'m, M: Model> Timed<'m, M> {
             deadlines: Table::new(),
             moments: Table::new(),
             latency,
-            network: Stream::new(seed, Purpose::Network),
+            network: Latencies::new(seed),
             offer: None,
         };
         timed.adopt();
@@ -129,7 +92,7 @@ impl<'m, M: Model> Timed<'m, M> {
 
     /// Draws the latencies from now on with another seed.
     pub fn reseed(&mut self, seed: u64) {
-        self.network = Stream::new(seed, Purpose::Network);
+        self.network = Latencies::new(seed);
     }
 
     /// Moves the world to a larger configuration (`World::grow`). The clock, the agenda and all messages in flight stay.
@@ -161,7 +124,7 @@ impl<'m, M: Model> Timed<'m, M> {
             for offer in &offers {
                 match offer.action {
                     Action::Fire(node, timer) => self.set_deadline(node, timer, self.now),
-                    Action::Deliver(queue) => self.arrives(queue),
+                    Action::Deliver(queue) => self.arrives(self.world.index(queue)),
                     Action::DeliverOverdue(_) | Action::Command(..) | Action::Environment(_) => {}
                 }
             }
@@ -180,8 +143,7 @@ impl<'m, M: Model> Timed<'m, M> {
             _ => {
                 let entry = turn;
                 self.deadlines.insert((node, timer), Deadline { since, turn, entry });
-                let due = Due::Timer(node, timer);
-                self.agenda.push(Entry { turn, due });
+                self.agenda.push(turn, Due::Timer(node, timer));
             }
         }
     }
@@ -193,7 +155,7 @@ impl<'m, M: Model> Timed<'m, M> {
 
     /// The time of the next entry on the agenda.
     pub fn next_due(&self) -> Option<Instant> {
-        self.agenda.peek().map(|entry| entry.turn.0)
+        self.agenda.next_time()
     }
 
     /// The expiry times of all timers that were armed, in the order of their first start. Some of the timers may be cancelled.
@@ -262,16 +224,17 @@ impl<'m, M: Model> Timed<'m, M> {
         put_off: &mut dyn FnMut(&Self, &Action<M>) -> Option<Span>,
     ) -> Option<Action<M>> {
         loop {
-            if self.agenda.peek()?.turn.0 > limit {
-                return None;
-            }
-            let Entry { turn, due } = self.agenda.pop()?;
+            let Entry { turn, due } = self.agenda.pop_until(limit)?;
             let Some(action) = self.timely(turn, &due) else {
                 continue;
             };
             let at = turn.0;
             self.now = self.now.max(at);
-            if self.world.find_in(&action, &mut self.offer).is_none() {
+            let found = match due {
+                Due::Lane(place) => self.world.find_at(Some(place), &action, &mut self.offer),
+                Due::Overdue(_) | Due::Timer(..) => self.world.find_in(&action, &mut self.offer),
+            };
+            if found.is_none() {
                 self.postpone(due);
                 continue;
             }
@@ -314,8 +277,7 @@ impl<'m, M: Model> Timed<'m, M> {
                 }
                 // The timer was armed again in the meantime. Its entry moves to the new time.
                 deadline.entry = deadline.turn;
-                let turn = deadline.turn;
-                self.agenda.push(Entry { turn, due: due.clone() });
+                self.agenda.push(deadline.turn, due.clone());
                 None
             }
         }
@@ -401,14 +363,14 @@ impl<'m, M: Model> Timed<'m, M> {
 
     fn schedule(&mut self, at: Instant, due: Due<M>) {
         let turn = self.turn(at);
-        self.agenda.push(Entry { turn, due });
+        self.agenda.push(turn, due);
     }
 
     /// Schedules the messages and timers of the last action, and stores its moments.
     fn account(&mut self) {
         let ops = core::mem::take(&mut self.scratch.ops);
-        for (slot, op) in &ops {
-            self.follow(*slot, op);
+        for (position, (_, op)) in ops.iter().enumerate() {
+            self.follow(self.scratch.operated[position], op);
         }
         self.scratch.ops = ops;
         if self.scratch.stamped.is_empty() && self.scratch.armed.is_empty() {
@@ -447,54 +409,47 @@ impl<'m, M: Model> Timed<'m, M> {
     }
 
     /// Updates the arrival times after an operation on a queue.
-    fn follow(&mut self, slot: M::Slot, op: &Op<M>) {
+    fn follow(&mut self, place: usize, op: &Op<M>) {
         match op {
-            Op::Push(_) => self.arrives(slot),
+            Op::Push(_) => self.arrives(place),
             Op::Pop | Op::Acknowledge | Op::Learn => {
-                let place = self.world.index(slot);
                 self.lanes[place].pop_front();
                 self.broken[place] = false;
                 self.expect_next(place);
             }
             Op::Break | Op::Reset => {
-                let place = self.world.index(slot);
                 self.lanes[place].clear();
                 self.broken[place] = true;
-                self.arrives(slot);
+                self.arrives(place);
             }
             Op::Refuse => {
-                let place = self.world.index(slot);
                 self.lanes[place].clear();
                 self.broken[place] = false;
             }
             // The receiver still gets the disconnect of an earlier connection.
             Op::Drop => {
-                let place = self.world.index(slot);
                 let kept = usize::from(self.broken[place]);
                 self.lanes[place].truncate(kept);
             }
             Op::Outlive => {
-                let place = self.world.index(slot);
                 self.lanes[place].pop_front();
-                let delay = self.draw(slot) + self.draw(slot);
+                let delay = self.draw(place) + self.draw(place);
                 self.schedule(self.now + delay, Due::Overdue(place));
             }
             Op::Repeat => {
-                let place = self.world.index(slot);
-                let delay = self.draw(slot) + self.draw(slot);
+                let delay = self.draw(place) + self.draw(place);
                 self.schedule(self.now + delay, Due::Overdue(place));
             }
             // Kept messages are delivered when the receiver is up.
             Op::Keep => {}
-            Op::Release(Hold::Busy) => self.expect_next(self.world.index(slot)),
+            Op::Release(Hold::Busy) => self.expect_next(place),
             Op::PopOverdue | Op::Open | Op::Listen | Op::Hold(_) | Op::Release(_) => {}
             Op::Spend(_) | Op::Record(..) | Op::Mark(_) => {}
         }
     }
 
-    fn arrives(&mut self, slot: M::Slot) {
-        let place = self.world.index(slot);
-        let drawn = self.now + self.draw(slot) + self.detours[place];
+    fn arrives(&mut self, place: usize) {
+        let drawn = self.now + self.draw(place) + self.detours[place];
         let lane = &mut self.lanes[place];
         let first = lane.is_empty();
         let at = lane.back().map_or(drawn, |last| drawn.max(*last));
@@ -512,8 +467,9 @@ impl<'m, M: Model> Timed<'m, M> {
         }
     }
 
-    fn draw(&mut self, slot: M::Slot) -> Span {
-        (self.latency)(self.world.config(), slot).sample(&mut self.network)
+    fn draw(&mut self, place: usize) -> Span {
+        let latency = (self.latency)(self.world.config(), self.world.slots()[place]);
+        self.network.sample(latency)
     }
 }
 

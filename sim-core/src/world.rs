@@ -86,6 +86,8 @@ pub struct Scratch<M: Model> {
     pub touched: Vec<usize>,
     /// Like `touched`, without the slots that a step can only read.
     pub written: Vec<usize>,
+    /// The index of the slot of each operation.
+    pub operated: Vec<usize>,
     /// The timers that were armed.
     pub armed: Vec<(M::Node, M::Timer, Since<M>)>,
     /// The moments that were stamped.
@@ -105,6 +107,7 @@ impl<M: Model> Default for Scratch<M> {
             ops: Vec::new(),
             touched: Vec::new(),
             written: Vec::new(),
+            operated: Vec::new(),
             armed: Vec::new(),
             stamped: Vec::new(),
             choices: Vec::new(),
@@ -129,6 +132,7 @@ impl<M: Model> Scratch<M> {
             ops: Vec::with_capacity(OPS_USUAL),
             touched: Vec::with_capacity(2 * OPS_USUAL),
             written: Vec::with_capacity(2 * OPS_USUAL),
+            operated: Vec::with_capacity(OPS_USUAL),
             step_properties,
             ..Self::default()
         }
@@ -138,6 +142,7 @@ impl<M: Model> Scratch<M> {
         self.ops.clear();
         self.touched.clear();
         self.written.clear();
+        self.operated.clear();
         self.armed.clear();
         self.stamped.clear();
         self.choices.clear();
@@ -217,6 +222,13 @@ impl<'m, M: Model> World<'m, M> {
         &self.values[self.index(slot)]
     }
 
+    /// The value of a slot, if the scenario has it. It is inlined, so it is several times faster than [`World::get`] for a caller
+    /// that names one kind of slot.
+    #[inline(always)]
+    pub fn lookup(&self, slot: M::Slot) -> Option<&M::Value> {
+        Some(&self.values[self.directory.find(M::key(slot))?])
+    }
+
     /// Collects all possible actions, in canonical order.
     pub fn enabled(&self, out: &mut Vec<Offer<M>>) {
         out.clear();
@@ -255,9 +267,19 @@ impl<'m, M: Model> World<'m, M> {
     /// Like [`World::find`], but builds the offer in `buffer`, whose memory a driver reuses for each action.
     pub fn find_in<'b>(&self, action: &Action<M>, buffer: &'b mut Option<Offer<M>>) -> Option<&'b Offer<M>> {
         let slot = M::offered_by(&self.config, action);
+        self.find_at(self.directory.find(M::key(slot)), action, buffer)
+    }
+
+    /// Like [`World::find_in`], for a caller that has the index of the slot that offers the action, or knows that there is none.
+    pub(crate) fn find_at<'b>(
+        &self,
+        place: Option<usize>,
+        action: &Action<M>,
+        buffer: &'b mut Option<Offer<M>>,
+    ) -> Option<&'b Offer<M>> {
         let mut offers = Offers::one(action, buffer);
-        if let Some(place) = self.directory.find(M::key(slot)) {
-            M::offers(&self.config, slot, &self.values[place], &mut offers);
+        if let Some(place) = place {
+            M::offers(&self.config, self.slots[place], &self.values[place], &mut offers);
         }
         if offers.has_found() && buffer.as_ref().is_some_and(|offer| self.affords(offer.spends)) {
             return buffer.as_ref();
@@ -284,8 +306,12 @@ impl<'m, M: Model> World<'m, M> {
         if let Some(fault) = offer.spends {
             scratch.effects.ops.push((M::faults(), Op::Spend(fault)));
         }
-        scratch.effects.ops.extend_from_slice(&offer.ops);
-        self.operate(0, scratch.touched.len(), scratch);
+        for op in &offer.ops {
+            scratch.effects.ops.push(op.clone());
+        }
+        if !scratch.effects.ops.is_empty() {
+            self.operate(0, 0, scratch);
+        }
         for (node, input) in &offer.steps {
             self.step(*node, input, chooser, scratch);
         }
@@ -335,6 +361,7 @@ impl<'m, M: Model> World<'m, M> {
             M::operate(&mut self.values[place], op);
             scratch.touched.push(place);
             scratch.written.push(place);
+            scratch.operated.push(place);
         }
     }
 

@@ -175,7 +175,12 @@ impl Roster {
 
     /// Returns the member at this node. A broker that is also a controller has its raft member at the controller's node.
     pub fn member(&self, node: Node) -> Option<NodeId> {
-        self.members().find(|id| self.node(*id) == node)
+        let position = match node {
+            Node::Voter(id) => self.controllers.iter().position(|other| *other == id)?,
+            Node::Broker(id) => self.controllers.len() + self.observers.iter().position(|other| *other == id)?,
+            Node::Controller | Node::Client(_) | Node::ZooKeeper | Node::Server(_) => return None,
+        };
+        Some(NodeId(position as u8 + 1))
     }
 
     /// Returns the member of a controller.
@@ -200,16 +205,20 @@ impl Roster {
 
     /// Returns all nodes in the process of this node, the broker first.
     pub fn process(&self, node: Node) -> Vec<Node> {
+        match self.combined_broker(node) {
+            Some(broker) => alloc::vec![Node::Broker(broker), Node::Voter(ControllerId(broker.0))],
+            None => alloc::vec![node],
+        }
+    }
+
+    /// Returns the broker in the process of a node, if that process is both broker and controller.
+    pub fn combined_broker(&self, node: Node) -> Option<BrokerId> {
         let broker = match node {
             Node::Voter(id) => BrokerId(id.0),
             Node::Broker(id) => id,
-            Node::Controller | Node::Client(_) | Node::ZooKeeper | Node::Server(_) => return alloc::vec![node],
+            Node::Controller | Node::Client(_) | Node::ZooKeeper | Node::Server(_) => return None,
         };
-        if self.combined.contains(&broker) {
-            alloc::vec![Node::Broker(broker), Node::Voter(ControllerId(broker.0))]
-        } else {
-            alloc::vec![node]
-        }
+        self.combined.contains(&broker).then_some(broker)
     }
 }
 

@@ -1,6 +1,7 @@
 //! What the ledger knows of one partition: its committed, acknowledged and read records, with their promised copies.
 
 use alloc::collections::{BTreeMap, BTreeSet};
+use core::cmp::Ordering;
 
 use serde::{Deserialize, Serialize};
 
@@ -125,7 +126,17 @@ impl Promises {
 
     /// The committed record at this offset.
     pub fn committed_at(&self, offset: Offset) -> Option<&Stored> {
-        self.committed.get(&offset).map(|known| &known.stored)
+        self.commitment(offset).map(|known| &known.stored)
+    }
+
+    /// Most steps ask for the last offset or the next one, which need no search.
+    fn commitment(&self, offset: Offset) -> Option<&Commitment> {
+        let (last, newest) = self.committed.last_key_value()?;
+        match offset.cmp(last) {
+            Ordering::Less => self.committed.get(&offset),
+            Ordering::Equal => Some(newest),
+            Ordering::Greater => None,
+        }
     }
 
     /// The records that a leader with a shorter log has committed at the offsets of deleted ones.
@@ -196,10 +207,7 @@ impl Promises {
 
     /// The acknowledgement promises as many copies as the commit. Losses since the commit count, too.
     fn acknowledge(&mut self, offset: Offset, record: RecordId) {
-        let known = self
-            .committed
-            .get(&offset)
-            .filter(|known| known.stored.record == record);
+        let known = self.commitment(offset).filter(|known| known.stored.record == record);
         let copies = known.map_or_else(|| Copies::new(1), |known| known.copies.clone());
         self.compare(offset, record);
         self.acked.insert(offset, Promise { record, copies });

@@ -18,6 +18,11 @@ pub(super) struct SilentDamage {
 }
 
 impl SilentDamage {
+    pub(super) const NONE: Self = Self {
+        brokers: BTreeSet::new(),
+        records: BTreeMap::new(),
+    };
+
     pub(super) fn add(&mut self, broker: BrokerId, records: &[Stored]) {
         self.brokers.insert(broker);
         for stored in records {

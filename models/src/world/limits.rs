@@ -29,6 +29,7 @@ pub enum Counter {
 
 impl Counter {
     /// Returns a counter in the value of a slot that has reached [`COUNTER_MAX`].
+    #[inline]
     pub fn exhausted_in(value: &Value) -> Option<Self> {
         match value {
             Value::Log(log) => Self::Offset

@@ -296,7 +296,8 @@ pub fn latency(config: &Config, lane: Slot) -> Latency {
 
 /// With a quorum: whether a message stays within its process.
 fn stays(config: &Config, from: Node, to: Node) -> bool {
-    from == to || to == Node::Controller || config.roster().process(from).contains(&to)
+    let combined = |node| config.roster().combined_broker(node);
+    from == to || to == Node::Controller || combined(from).is_some_and(|broker| combined(to) == Some(broker))
 }
 
 fn on_queue(queue: &mut Queue<Msg>, op: &Op<Kafka>) {

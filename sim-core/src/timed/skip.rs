@@ -31,13 +31,11 @@ impl<M: Model> Timed<'_, M> {
                 *at += span;
             }
         }
-        let mut agenda = core::mem::take(&mut self.agenda).into_vec();
-        for entry in &mut agenda {
+        self.agenda.change_all(|entry| {
             if !matches!(entry.due, Due::Timer(_, timer) if fixed_timers(timer)) {
                 entry.turn.0 += span;
             }
-        }
-        self.agenda = agenda.into();
+        });
     }
 
     /// Keeps an armed timer from firing until a handler arms it again, or until [`Timed::restart`].

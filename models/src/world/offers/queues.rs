@@ -186,12 +186,12 @@ fn deliver(config: &Config, (from, to, lane): (Node, Node, Lane), msg: &Msg, off
     } else if let (Node::Broker(id), Msg::NotController(Some(partition)), true) =
         (to, msg, config.disks.directories > 1)
     {
-        offer.change(|offer| raft_host::besides(config, offer, to, msg));
+        raft_host::besides(config, offer, to, msg);
         disks::place(config, offer, id, *partition);
     } else if let Msg::Request(_) = msg {
         offer.change(|offer| senders::with_batches(offer, (from, to), msg, Arrival::InOrder));
     } else if config.has_quorum() {
-        offer.change(|offer| raft_host::besides(config, offer, to, msg));
+        raft_host::besides(config, offer, to, msg);
     }
 }
 

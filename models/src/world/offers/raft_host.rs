@@ -248,16 +248,17 @@ pub(super) fn apart(config: &Config, offer: Offer<Kafka>, from: Node, to: Node) 
 
 /// Adds the follow-up steps of a message. A new active controller handles requests that arrived early. A broker with a
 /// rejected request retries after a backoff.
-pub(super) fn besides(config: &Config, offer: Offer<Kafka>, to: Node, msg: &Msg) -> Offer<Kafka> {
+pub(super) fn besides(config: &Config, offer: &mut Offer<Kafka>, to: Node, msg: &Msg) {
     match (to, msg) {
         (Node::Voter(_), Msg::Raft(raft)) if matches!(**raft, RaftMsg::Notice(Notice::Leads(_))) => {
-            offer.step(to, Input::Local(Local::Claimed))
+            offer.steps.push((to, Input::Local(Local::Claimed)));
         }
-        (Node::Broker(id), Msg::NotController(_)) => refused(config, offer, id),
-        (Node::Broker(id), Msg::NewController) => config.hosted(id).fold(offer, |offer, partition| {
-            offer.step(to, Input::Local(Local::AskAgain(partition)))
-        }),
-        _ => offer,
+        (Node::Broker(id), Msg::NotController(_)) => offer.change(|offer| refused(config, offer, id)),
+        (Node::Broker(id), Msg::NewController) => {
+            let ask_again = |partition| (to, Input::Local(Local::AskAgain(partition)));
+            offer.steps.extend(config.hosted(id).map(ask_again));
+        }
+        _ => {}
     }
 }
 
