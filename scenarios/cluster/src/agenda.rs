@@ -89,6 +89,16 @@ impl Agenda {
             .chain(self.planned.front().map(|(at, _)| *at))
     }
 
+    /// Returns the first of these times that is later than `now`.
+    #[inline]
+    pub(crate) fn next_after(&self, now: Instant) -> Option<Instant> {
+        self.times().filter(|at| *at > now).min()
+    }
+
+    pub(crate) fn has_tasks(&self) -> bool {
+        !self.tasks.is_empty()
+    }
+
     /// Returns true if the next batch of this producer is scheduled.
     pub(crate) fn has_write(&self, client: ClientId) -> bool {
         self.tasks

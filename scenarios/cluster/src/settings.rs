@@ -295,6 +295,7 @@ impl ClusterSettings {
     pub(crate) fn sizes<'s>(&'s self, batch_bytes: &'s dyn Fn(&Batch) -> u64) -> Sizes<'s> {
         Sizes {
             configs: &self.configs,
+            changes: self.changes,
             version: self.version,
             limits_all: !self.has_external_clients,
             batch_bytes,

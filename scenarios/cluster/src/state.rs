@@ -25,8 +25,8 @@ pub type Place = (BrokerId, Partition);
 
 /// Returns the process of a broker.
 pub fn life<'w>(world: &'w World<'_>, id: BrokerId) -> &'w Life {
-    match world.get(Slot::Life(id)) {
-        Value::Life(life) => life,
+    match world.lookup(Slot::Life(id)) {
+        Some(Value::Life(life)) => life,
         other => panic!("the slot of a life holds {other:?}"),
     }
 }
@@ -52,8 +52,8 @@ pub fn image<'w>(world: &'w World<'_>, id: BrokerId) -> &'w Cluster {
 
 /// Returns the replica of a partition on a broker.
 pub fn replica<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> &'w Replica {
-    match world.get(Slot::Replica(id, partition)) {
-        Value::Replica(replica) => replica,
+    match world.lookup(Slot::Replica(id, partition)) {
+        Some(Value::Replica(replica)) => replica,
         other => panic!("the slot of a replica holds {other:?}"),
     }
 }
@@ -130,8 +130,8 @@ pub fn controlled<'w>(world: &'w World<'_>) -> &'w Cluster {
 
 /// Returns the log of a replica.
 pub fn log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> &'w Log {
-    match world.get(Slot::Log(id, partition)) {
-        Value::Log(log) => log,
+    match world.lookup(Slot::Log(id, partition)) {
+        Some(Value::Log(log)) => log,
         other => panic!("the slot of a log holds {other:?}"),
     }
 }
@@ -146,12 +146,15 @@ pub fn live(cluster: &Cluster) -> impl Iterator<Item = BrokerId> {
 
 /// Returns the log of a replica, if the broker may have one.
 pub fn replica_log<'w>(world: &'w World<'_>, id: BrokerId, partition: Partition) -> Option<&'w Log> {
-    world.has(Slot::Log(id, partition)).then(|| log(world, id, partition))
+    match world.lookup(Slot::Log(id, partition))? {
+        Value::Log(log) => Some(log),
+        other => panic!("the slot of a log holds {other:?}"),
+    }
 }
 
 pub fn client_state<'w>(world: &'w World<'_>, client: ClientId) -> &'w Client {
-    match world.get(Slot::Client(client)) {
-        Value::Client(client) => client,
+    match world.lookup(Slot::Client(client)) {
+        Some(Value::Client(client)) => client,
         other => panic!("the slot of a client holds {other:?}"),
     }
 }

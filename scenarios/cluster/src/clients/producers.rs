@@ -66,6 +66,10 @@ impl Producers {
         self.queued.keys().copied()
     }
 
+    pub(crate) fn has_queued_batches(&self) -> bool {
+        !self.queued.is_empty()
+    }
+
     /// Removes the next batch that waits for this producer.
     pub(crate) fn next_batch(&mut self, client: ClientId) -> Option<Command> {
         let batch = self.queued.get_mut(&client)?.pop_front();

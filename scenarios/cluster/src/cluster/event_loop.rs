@@ -112,12 +112,15 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             Goal::Settled | Goal::SettledOrThrottled => simulation.quiescence.next_check(&simulation.core.timed),
             _ => None,
         };
-        let times = (simulation.agenda.times())
-            .chain(self.workload.next())
-            .chain(self.applications.next_due())
-            .chain(self.coordinators.next_due())
-            .chain(simulation.next_log_task())
-            .chain(goal_check);
+        let of_parts = [
+            simulation.agenda.next_after(now),
+            self.workload.next(),
+            self.applications.next_due(),
+            self.coordinators.next_due(),
+            simulation.next_log_task(),
+            goal_check,
+        ];
+        let times = of_parts.into_iter().flatten();
         times.filter(|at| *at > now).min().unwrap_or(now + STEP_MAX)
     }
 
@@ -186,11 +189,16 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         while let Some(event) = self.simulation.agenda.take_planned(self.simulation.core.now()) {
             self.run_planned_event(event, is_busy);
         }
-        for task in self.simulation.agenda.take_due(self.simulation.core.now(), must_wait) {
-            self.run_task(task, is_busy);
+        if self.simulation.agenda.has_tasks() {
+            for task in self.simulation.agenda.take_due(self.simulation.core.now(), must_wait) {
+                self.run_task(task, is_busy);
+            }
         }
         self.continue_workload();
-        self.client_runtime().advance();
+        let now = self.now();
+        if self.coordinators.has_work(now) || self.applications.next_due().is_some_and(|next| next <= now) {
+            self.client_runtime().advance();
+        }
         self.run_log_tasks();
     }
 
@@ -227,6 +235,9 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
     /// Lets the clients of the scenario continue whose pause is over.
     fn continue_workload(&mut self) {
         let core = &self.simulation.core;
+        if self.simulation.written.is_empty() && self.workload.next().is_none_or(|next| core.now() < next) {
+            return;
+        }
         let due = self
             .workload
             .take_due(core.world(), core.now(), &mut self.simulation.written);

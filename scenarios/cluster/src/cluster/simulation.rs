@@ -132,13 +132,17 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         self.relay.on_step(self.core.world(), action);
         self.producers.on_step(&mut self.core, &mut self.replies);
         self.guide.on_step(&self.core.timed, action);
-        let time = self.core.time_of_day();
-        if let Some(logs) = &mut self.core.logs {
-            logs.on_step(&self.core.timed, action, time);
+        if let Some(mut logs) = self.core.logs.take() {
+            logs.on_step(&self.core.timed, action, self.core.time_of_day());
+            self.core.logs = Some(logs);
         }
-        differences.into_iter().for_each(|sentence| self.report(sentence));
+        if !differences.is_empty() {
+            differences.into_iter().for_each(|sentence| self.report(sentence));
+        }
         self.follow_fetches(action);
-        self.schedule_queued_batches();
+        if self.producers.has_queued_batches() {
+            self.schedule_queued_batches();
+        }
         // The recorders come last, because they read the other parts.
         if let Some(mut recorder) = self.recorder.take() {
             recorder.on_step(self, coordinators, action);
@@ -149,7 +153,14 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             stream.record(&timed.world, &timed.scratch, action, Some(self.clock()), &name);
             self.stream = Some(stream);
         }
-        // A segment rolls before any other action can read it.
+        if self.files.has_commands() {
+            self.perform_log_commands(coordinators);
+        }
+    }
+
+    /// Rolls and deletes segments, before any other action can read them.
+    #[cold]
+    fn perform_log_commands(&mut self, coordinators: &mut Coordinators) {
         for command in self.files.take_commands() {
             if self.has_sizes() && !self.guide.is_over() {
                 self.perform(coordinators, &command);
@@ -186,7 +197,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         let batch_bytes = |batch: &Batch| core.records.batch_bytes(batch);
         let mut read = |place, from, limit| files.manager(core).response_bytes(place, from, limit);
         let sizes = core.settings.sizes(&batch_bytes);
-        for sentence in self.fetchers.on_step(&core.timed, sizes, &mut read, action) {
+        if let Some(sentence) = self.fetchers.on_step(&core.timed, sizes, &mut read, action) {
             self.report(sentence);
         }
     }

@@ -22,11 +22,11 @@ use crate::metadata::{is_deposed, partition_for};
 use crate::state::{Place, coordinator_role, is_registering, life, serves};
 
 impl Coordinators {
-    /// Notes the slots that the last action has touched. A process that ends loses its coordinators and its connections at once.
+    /// Notes the slots that the last action may have changed. A process that ends loses its coordinators and its connections at once.
     pub(crate) fn on_step(&mut self, core: &Core<'_>) {
         let world = core.world();
-        for touched in &core.timed.scratch.touched {
-            match world.slots()[*touched] {
+        for place in &core.timed.scratch.written {
+            match world.slots()[*place] {
                 Slot::Life(id) if !life(world, id).is_up() => {
                     self.shards.retain(|(broker, _), _| *broker != id);
                     self.deposed.retain(|(broker, _)| *broker != id);
@@ -43,15 +43,20 @@ impl Coordinators {
         }
     }
 
+    /// Returns false if [`Self::advance`] has nothing to do at this time.
+    #[inline]
+    pub(crate) fn has_work(&self, now: Instant) -> bool {
+        let is_used = !self.homes.is_empty() || self.external.is_some();
+        is_used && (self.is_dirty || self.next.is_some_and(|at| at <= now))
+    }
+
     /// Follows the replicas, moves the requests on, and fires the timers that are due. Returns the results for clients, in order.
     #[must_use]
     pub(crate) fn advance(&mut self, context: &mut dyn CoordinatorContext<'_>) -> Vec<ClientNotice> {
         let mut notices = Vec::new();
-        if self.homes.is_empty() && self.external.is_none() {
-            return notices;
-        }
         let now = context.now();
-        while std::mem::take(&mut self.is_dirty) || self.next.is_some_and(|at| at <= now) {
+        while self.has_work(now) {
+            self.is_dirty = false;
             self.follow_replicas(context, &mut notices);
             self.advance_requests(context, &mut notices);
             for place in self.serving_places(context.world()) {

@@ -26,6 +26,10 @@ pub(crate) fn log_command((broker, partition): Place, command: LogCommand) -> Ac
 }
 
 impl Files {
+    pub(crate) fn has_commands(&self) -> bool {
+        !self.commands.is_empty()
+    }
+
     /// Returns the rolls and deletions that follow from the last step.
     pub(crate) fn take_commands(&mut self) -> Vec<Action<Kafka>> {
         let commands = self.commands.drain(..);
@@ -82,8 +86,11 @@ impl LogManager<'_, '_> {
 
     /// Keeps the compacted batches of a response, because the leader can compact again before it arrives.
     fn note_sent(&mut self, leader: BrokerId, follower: Place, batches: &[Batch]) {
-        let source = self.files.replicas.get(&(leader, follower.1));
-        let left = |batch: &Batch| Some((Written::of(batch), source?.compacted(batch)?.cloned()));
+        let Some(source) = self.files.replicas.get(&(leader, follower.1)) else {
+            self.files.sent.remove(&follower);
+            return;
+        };
+        let left = |batch: &Batch| Some((Written::of(batch), source.compacted(batch)?.cloned()));
         let sent: Compacted = batches.iter().filter_map(left).collect();
         if sent.is_empty() {
             self.files.sent.remove(&follower)
@@ -112,8 +119,10 @@ impl LogManager<'_, '_> {
         let is_continued = batches
             .get(..count)
             .is_some_and(|known| known.last().map(Written::of) == last);
-        let active_base = log.active_base();
-        tracked.rolled.retain(|base| *base > active_base && *base < log.end());
+        if !tracked.rolled.is_empty() {
+            let active_base = log.active_base();
+            tracked.rolled.retain(|base| *base > active_base && *base < log.end());
+        }
         if (count, last) == tail {
             return None;
         }
@@ -175,6 +184,9 @@ impl LogManager<'_, '_> {
         }
         let tracked = self.files.tracked.entry(place).or_default();
         tracked.active = Some(active);
+        if rolled.is_empty() {
+            return;
+        }
         match log.local_segments() {
             Some(_) => tracked.rolled.extend(rolled),
             None => {

@@ -52,17 +52,19 @@ pub(crate) fn log_tasks_last(world: &World<'_>, settings: &ClusterSettings) -> S
 
 impl Files {
     /// Returns the next time at which segments may be deleted or compacted, after clients have written so many bytes.
+    #[inline]
     pub(crate) fn next_task(&self, written: u64) -> Option<Instant> {
         // Each step asks, and a large cluster has many timers.
-        let known = self.next.get().filter(|(bytes, _)| *bytes == written);
-        let earliest = || {
-            self.timers
-                .values()
-                .filter_map(|scheduler| scheduler.next(written))
-                .chain(self.remote_tasks)
-                .min()
-        };
-        let next = known.map_or_else(earliest, |(_, next)| next);
+        match self.next.get() {
+            Some((bytes, next)) if bytes == written => next,
+            Some(_) | None => self.find_next_task(written),
+        }
+    }
+
+    #[cold]
+    fn find_next_task(&self, written: u64) -> Option<Instant> {
+        let of_brokers = self.timers.values().filter_map(|scheduler| scheduler.next(written));
+        let next = of_brokers.chain(self.remote_tasks).min();
         self.next.set(Some((written, next)));
         next
     }
@@ -77,8 +79,9 @@ impl LogManager<'_, '_> {
 
     /// Gives each process that has started its timers, and drops those of a process that has ended.
     fn note_processes(&mut self) {
-        for at in 0..self.core.timed.scratch.touched.len() {
-            let Slot::Life(id) = self.core.world().slots()[self.core.timed.scratch.touched[at]] else {
+        let timed = &self.core.timed;
+        for place in &timed.scratch.written {
+            let Slot::Life(id) = timed.world.slots()[*place] else {
                 continue;
             };
             if has_ended(self.core.world(), id) {

@@ -160,11 +160,15 @@ impl FaultDriver {
         )
     }
 
+    #[inline]
     pub(crate) fn on_step(&mut self, timed: &Timed<'_, Kafka>, agenda: &mut Agenda) {
-        let (world, now) = (&timed.world, timed.now());
-        if now < self.wakes {
-            return;
+        if timed.now() >= self.wakes {
+            self.advance(timed, agenda);
         }
+    }
+
+    fn advance(&mut self, timed: &Timed<'_, Kafka>, agenda: &mut Agenda) {
+        let (world, now) = (&timed.world, timed.now());
         match self.phase {
             Phase::Calm => self.begin_round(world, now),
             Phase::Pausing(position) => self.phase = Phase::Aiming(position, self.aims_until(position, now)),

@@ -17,6 +17,7 @@ use models::terms::disks::DiskEffect;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use models::terms::{Batch, Event, Lane, Timer, supplied};
 use models::{Kafka, World};
+use rustc_hash::FxHashMap;
 use sim_core::{Action, Instant, Op, Span, Timed};
 
 use super::limits::{Side, Sizes};
@@ -122,6 +123,9 @@ pub struct Fetchers {
     busy_until: Option<Instant>,
     /// The time up to which throttled fetches wait for further partitions of a reassignment.
     gathers_until: Instant,
+    /// The `segment.bytes` of partitions, and the number of changes of all settings at the time of reading them.
+    segment_bytes: FxHashMap<Partition, Option<u64>>,
+    read_settings_at: u64,
 }
 
 impl Fetchers {
@@ -157,7 +161,7 @@ impl Fetchers {
         };
         let on = |route| Transfer { timed, sizes, route };
         match next_message(&timed.world, lane) {
-            Some(Msg::Fetch(fetch)) => self.admit_fetch(on(route(to, from)), fetch, timed.detour(lane)),
+            Some(Msg::Fetch(fetch)) => self.admit_fetch(on(route(to, from)), fetch, lane),
             Some(Msg::Fetched(fetched)) => self.admit_response(on(route(from, to)), &fetched.result),
             _ => Admission::Now,
         }
@@ -209,7 +213,7 @@ impl Fetchers {
         }
     }
 
-    fn admit_fetch(&mut self, transfer: Transfer<'_, '_>, fetch: &Fetch, link_delay: Span) -> Admission {
+    fn admit_fetch(&mut self, transfer: Transfer<'_, '_>, fetch: &Fetch, lane: Slot) -> Admission {
         let Transfer { timed, sizes, route } = transfer;
         let (world, now) = (&timed.world, timed.now());
         let config = world.config();
@@ -230,6 +234,7 @@ impl Fetchers {
             self.busy_until = self.busy_until.max(Some(now + wait + checker::settling::window(timed)));
             return Admission::After(wait);
         }
+        let link_delay = timed.detour(lane);
         let request = self.request(route, now);
         let room = sizes.response_fetch_bytes().saturating_sub(request.bytes);
         let limit = sizes.partition_fetch_bytes().min(room);
@@ -373,7 +378,7 @@ impl Fetchers {
         sizes: Sizes<'_>,
         read: &mut SegmentRead<'_>,
         action: &Action<Kafka>,
-    ) -> Vec<String> {
+    ) -> Option<String> {
         match action {
             Action::Command(_, Command::Reassign(..)) => self.gathers_until = timed.now() + NEXT_COMMAND,
             Action::Environment(Event::Start(id)) => {
@@ -384,7 +389,6 @@ impl Fetchers {
             }
             _ => {}
         }
-        let mut sentences = Vec::new();
         for (slot, op) in &timed.scratch.ops {
             if let Op::Record(Node::Broker(id), Fact::Disk(partition, fact)) = op
                 && matches!(fact.effect, DiskEffect::Moved(_))
@@ -411,18 +415,34 @@ impl Fetchers {
                 rate.record(sizes.quota_windows(), 0, timed.now());
             }
             let has_records = matches!(&fetched.result, FetchResult::Records { batches, .. } if !batches.is_empty());
-            if has_records && exceeds_segment(Transfer { timed, sizes, route }, read, fetched.from) {
+            let transfer = Transfer { timed, sizes, route };
+            if has_records
+                && let Some(segment_bytes) = self.segment_bytes(transfer)
+                && exceeds_segment(transfer, read, fetched.from, segment_bytes)
+            {
                 self.oversized.insert(route.place(Side::Follower))
             } else {
                 self.oversized.remove(&route.place(Side::Follower))
             };
         }
-        if let Action::Deliver(Slot::Queue(Node::Broker(follower), Node::Broker(leader), Lane::Fetch(partition))) =
+        let Action::Deliver(Slot::Queue(Node::Broker(follower), Node::Broker(leader), Lane::Fetch(partition))) =
             *action
-        {
-            sentences.extend(self.end_copy(timed, leader, (follower, partition)));
+        else {
+            return None;
+        };
+        self.end_copy(timed, leader, (follower, partition))
+    }
+
+    /// Returns the `segment.bytes` that a partition was given. They are kept, because each response needs them.
+    fn segment_bytes(&mut self, transfer: Transfer<'_, '_>) -> Option<u64> {
+        let Transfer { timed, sizes, route } = transfer;
+        if std::mem::replace(&mut self.read_settings_at, sizes.changes) != sizes.changes {
+            self.segment_bytes.clear();
         }
-        sentences
+        *self.segment_bytes.entry(route.partition).or_insert_with(|| {
+            let topic = &timed.world.config().topic_of(route.partition).name;
+            sizes.configs.effective(topic, "segment.bytes")?.parse().ok()
+        })
     }
 
     /// Ends the copy of a follower that its leader has just proposed for the ISR, and describes it if it had to wait.
@@ -496,13 +516,8 @@ fn has_follower_in_sync(world: &World<'_>, id: BrokerId) -> bool {
 
 /// Returns true if Kafka's response from this offset has more bytes than `segment.bytes`. A response ends with the leader's
 /// segment, so this needs a segment from before the setting was lowered.
-fn exceeds_segment(transfer: Transfer<'_, '_>, read: &mut SegmentRead<'_>, from: Offset) -> bool {
+fn exceeds_segment(transfer: Transfer<'_, '_>, read: &mut SegmentRead<'_>, from: Offset, segment_bytes: u64) -> bool {
     let Transfer { timed, sizes, route } = transfer;
-    let topic = &timed.world.config().topic_of(route.partition).name;
-    let given = sizes.configs.effective(topic, "segment.bytes");
-    let Some(segment_bytes) = given.and_then(|bytes| bytes.parse::<u64>().ok()) else {
-        return false;
-    };
     let backlog = log(&timed.world, route.leader, route.partition).read_from(from);
     if portion(sizes, backlog, segment_bytes.saturating_add(1)).bytes <= segment_bytes {
         return false;

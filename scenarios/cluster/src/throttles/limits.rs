@@ -13,6 +13,8 @@ use super::rate::Windows;
 pub struct Sizes<'a> {
     /// The settings of topics and brokers.
     pub configs: &'a ClusterConfigs,
+    /// A number that changes with each setting.
+    pub changes: u64,
     /// The major and the minor number of the brokers' release.
     pub version: (u32, u32),
     /// Whether a fetch without a throttle is limited by bytes too. Sessions of real clients were recorded without this limit.
