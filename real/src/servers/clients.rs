@@ -21,6 +21,8 @@ pub(super) struct Application {
     /// The number of records in all, or in each transaction, and of those that it sends at once.
     records: u32,
     burst: u32,
+    /// Under a load, the time between two bursts.
+    pause_us: Option<u64>,
     ends: Vec<TransactionEnd>,
     pub producer: Properties,
     pub consumer: Properties,
@@ -45,6 +47,7 @@ pub(super) fn applications(client: &Client, scenario: &Scenario) -> Result<Vec<A
     };
     application.write(client, scenario)?;
     application.read(client)?;
+    application.follow_load(scenario)?;
     Ok(match client {
         Client::Group { id, members, .. } => (1..=*members)
             .map(|number| Application {
@@ -129,6 +132,31 @@ impl Application {
         self.target = Some(client.topic().to_owned());
         if let Some(only) = client.partition() {
             self.partitions = vec![only.0.into()];
+        }
+        Ok(())
+    }
+
+    /// Lets a producer write its share of the scenario's load, if that has one.
+    fn follow_load(&mut self, scenario: &Scenario) -> Result<(), &'static str> {
+        let (Some(load), Some(target), None) = (&scenario.load, &self.target, &self.source) else {
+            return Ok(());
+        };
+        let topic = scenario.topics.iter().find(|topic| topic.name == *target);
+        let policy = topic.and_then(|topic| topic.config.get("cleanup.policy"));
+        if policy.is_some_and(|policy| policy.to_string().contains("compact")) {
+            return Err("a `load` on a compacted topic");
+        }
+
+        let producers = scenario.clients.iter().filter_map(Client::writes).count() as u64;
+        let per_record_us = (producers * 1_000_000 / u64::from(load.rate)).max(1);
+        let records = u32::try_from(load.lasts.micros().div_ceil(per_record_us)).unwrap_or(u32::MAX);
+        self.pause_us = Some(per_record_us * u64::from(self.burst));
+        if self.ends.is_empty() {
+            self.records = records;
+        } else {
+            // Beyond this number, the scenario is refused for its size.
+            let transactions = records.div_ceil(self.records.max(1)).min(u16::MAX.into());
+            self.ends = self.ends.iter().copied().cycle().take(transactions as usize).collect();
         }
         Ok(())
     }

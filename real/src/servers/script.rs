@@ -9,7 +9,7 @@ use models::terms::tiered::StoreHealth;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sim_core::{Purpose, Stream};
-use sim_formats::scenario::event::Event;
+use sim_formats::scenario::event::{Event, Traffic};
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::process::{LinkChange, ProcessChange, ProcessCommand};
@@ -243,14 +243,37 @@ impl<'s> Player<'s> {
     fn execute(&mut self, event: &Event, due: Duration) -> Result<(), Error> {
         self.cluster
             .holds_within(due.saturating_sub(self.now()), &mut |_| false)?;
-        if let Event::Settle { .. } = event {
-            return self.settle();
+        match event {
+            Event::Settle { .. } => return self.settle(),
+            Event::SlowMessages { broker, of, by, .. } => self.slow_messages(*broker, *of, *by),
+            Event::PauseWrites { lasts, .. } => {
+                self.cluster
+                    .transcript
+                    .add(format!("# the producers send nothing new for {lasts}"));
+                let order = json!({"op": "pause writes", "ns": lasts.micros().saturating_mul(1_000)});
+                self.servers.simulation.order(&order);
+            }
+            _ => {}
         }
         self.setup
             .commands(event)
             .map_err(Error::new)?
             .into_iter()
             .try_for_each(|command| self.command(command))
+    }
+
+    fn slow_messages(&mut self, broker: Option<NodeId>, traffic: Traffic, by: TimeSpan) {
+        let messages = traffic.of(broker);
+        self.cluster.transcript.add(match by.micros() {
+            0 => format!("# {messages} are as fast as before"),
+            _ => format!("# {messages} take {by} longer"),
+        });
+        let brokers = self.setup.scenario.brokers.iter();
+        for id in brokers.filter(|id| broker.is_none_or(|broker| broker == **id)) {
+            let ns = by.micros().saturating_mul(1_000);
+            let order = json!({"op": "slow messages", "host": id.to_string(), "of": traffic, "ns": ns});
+            self.servers.simulation.order(&order);
+        }
     }
 
     fn command(&mut self, command: Command) -> Result<(), Error> {
@@ -339,6 +362,7 @@ impl<'s> Player<'s> {
     /// Heals all links, and starts all servers. Returns an outcome for one that does not stay up.
     fn recover(&mut self) -> Result<Option<Outcome>, Error> {
         self.cluster.restore_links();
+        self.servers.simulation.order(&json!({"op": "end slow messages"}));
         self.change(ProcessChange::Resume, self.paused.clone())?;
         if self
             .succeeded

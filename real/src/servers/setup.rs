@@ -134,7 +134,7 @@ impl Setup {
         arguments.collect()
     }
 
-    /// Returns the commands of an event, or else names the event. One that only waits has none.
+    /// Returns the commands of an event, or else names the event. One that only waits, or that the JVM handles, has none.
     pub(super) fn commands(&self, event: &Event) -> Result<Vec<Command>, String> {
         let named = || format!("`{}`", event_to_ron(event));
         let mut commands = self.translate(event).ok_or_else(named)?;
@@ -169,6 +169,7 @@ impl Setup {
         };
         Some(vec![match event {
             Event::Settle { .. } | Event::Wait(_) | Event::Label(_) => return Some(Vec::new()),
+            Event::SlowMessages { .. } | Event::PauseWrites { .. } => return Some(Vec::new()),
             Event::Start {
                 disk: Disk::OtherCluster,
                 ..

@@ -38,6 +38,8 @@ final class Traffic implements Network.Observer {
     /** The connections whose next response belongs to a relayed request. Servers have one request in flight. */
     private final Set<Long> relayed = new HashSet<>();
 
+    final SlowMessages slowMessages = new SlowMessages();
+
     /** It sees the messages between clients and nodes, or is null. */
     Storms storms;
 
@@ -103,6 +105,11 @@ final class Traffic implements Network.Observer {
     }
 
     @Override
+    public long delayNs(Endpoint client, byte[] request) {
+        return slowMessages.delayNs(client, request);
+    }
+
+    @Override
     public byte[] responds(Endpoint sender, byte[] response) {
         return program == null ? response : program.onResponse(sender, response);
     }
@@ -152,11 +159,11 @@ final class Traffic implements Network.Observer {
     }
 
     /** Whether it belongs to a broker or a controller, whose name is its id. */
-    private static boolean isNode(Endpoint end) {
+    static boolean isNode(Endpoint end) {
         return !end.host().isEmpty() && Character.isDigit(end.host().charAt(0));
     }
 
-    private static String api(byte[] request) {
+    static String api(byte[] request) {
         int key = ByteBuffer.wrap(request).getShort(Integer.BYTES);
         return ApiKeys.hasId(key) ? ApiKeys.forId(key).name() : "";
     }

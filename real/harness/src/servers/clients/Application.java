@@ -2,6 +2,7 @@ package servers.clients;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,9 @@ final class Application {
     boolean isWriting;
     /** The exception that has ended it, or null. */
     RuntimeException failure;
+
+    /** The time until which it sends no new record. */
+    long pausedUntilNs;
 
     private final JsonNode description;
     private final History history;
@@ -141,7 +145,7 @@ final class Application {
     private void write(Transaction transaction) throws InterruptedException {
         for (int index = 0; index < description.get("records").asInt() && !isClosing; index++) {
             if (index % description.get("burst").asInt() == 0) {
-                pause();
+                pauseBeforeBurst();
             }
             send("m" + ++history.valuesUsed, transaction);
         }
@@ -274,6 +278,17 @@ final class Application {
                     reader, isCommittedOnly, partition, record.offset(), Objects.toString(record.value(), "")));
         }
         return records;
+    }
+
+    private void pauseBeforeBurst() throws InterruptedException {
+        if (description.hasNonNull("pause_us")) {
+            Thread.sleep(Duration.of(description.get("pause_us").asLong(), ChronoUnit.MICROS));
+        } else {
+            pause();
+        }
+        while (process.scheduler.nowNs() < pausedUntilNs) {
+            Thread.sleep(STEADY_PAUSE_MS);
+        }
     }
 
     /** Half of the random pauses are short, so that requests also overlap. */

@@ -47,6 +47,11 @@ public final class Clients {
         history.uncleanTopicIds.add(topicId);
     }
 
+    /** Lets the producers of the scenario send no new record until this time. */
+    public void pauseWrites(long endNs) {
+        applications.values().forEach(each -> each.pausedUntilNs = Math.max(each.pausedUntilNs, endNs));
+    }
+
     /** Passes the response to a request on. At the limit it kills the client, and passes null. */
     public void call(JsonNode request, long limitNs, Consumer<Object> done) throws ReflectiveOperationException {
         CompletableFuture<Object> response = new CompletableFuture<>();

@@ -109,7 +109,8 @@ public final class Endpoint implements Closeable {
     }
 
     public void write(byte[] bytes) {
-        send(Kind.DATA, bytes, 0);
+        Packet request = peer.lastRequest;
+        send(Kind.DATA, bytes, request == null ? 0 : network.observer.delayNs(peer, request.bytes));
     }
 
     /** Nodes without a leader ask one another without a pause. That only costs time, so it gets slower. */
@@ -121,8 +122,8 @@ public final class Endpoint implements Closeable {
                 && Arrays.equals(bytes, HEADER_BYTES, bytes.length, lastRequest.bytes, HEADER_BYTES, bytes.length);
         repeats = isRepeat ? repeats + 1 : 0;
         network.observer.sends(this, bytes);
-        lastRequest =
-                send(Kind.DATA, bytes, Math.clamp(repeats - FREE_REPEATS, 0, REPEAT_DELAYS_MAX) * REPEAT_DELAY_NS);
+        long ofRepeatsNs = Math.clamp(repeats - FREE_REPEATS, 0, REPEAT_DELAYS_MAX) * REPEAT_DELAY_NS;
+        lastRequest = send(Kind.DATA, bytes, ofRepeatsNs + network.observer.delayNs(this, bytes));
     }
 
     /** Returns the number of bytes, or -1 at the end. */

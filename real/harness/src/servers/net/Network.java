@@ -46,6 +46,11 @@ public final class Network {
             return response;
         }
 
+        /** Returns the additional latency of a request from this end, and of its response. */
+        default long delayNs(Endpoint client, byte[] request) {
+            return 0;
+        }
+
         /** Returns true if a message has to wait for {@link Endpoint#forward}. */
         boolean holds(Endpoint sender, byte[] message);
 
