@@ -151,6 +151,12 @@ impl<T> Journal<T> {
         self.durable = self.durable.saturating_sub(count as u32);
     }
 
+    /// Replaces the first `count` entries, which are durable, by a single one.
+    pub fn replace_first(&mut self, count: usize, entry: T) {
+        self.forget_first(count - 1);
+        self.entries[0] = entry;
+    }
+
     /// Makes the first `keep` entries durable.
     pub fn flush_first(&mut self, keep: usize) {
         self.durable = self.durable.max(keep.min(self.entries.len()) as u32);

@@ -3,10 +3,10 @@
 
 use models::Kafka;
 use models::config::Config;
-use models::message::raft::Content;
 use models::metadata::Cluster;
 use models::state::raft_host::{Committed, QuorumController};
 use models::state::slots::{Slot, Value};
+use models::terms::ids::Offset;
 use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
@@ -58,8 +58,12 @@ impl Incremental for ControllerAgreement {
             return Ok(());
         }
         let known = &at.controller.controller.cluster;
-        let (told, all) = (at.controller.told().0 as usize, &at.committed.ledger.committed);
-        let agrees = if told == all.len() {
+        let (told, ledger) = (at.controller.told(), &at.committed.ledger);
+        if ledger.base() > Offset::ZERO && told <= ledger.base() {
+            // The entries that it lacks are merged, so it is checked again when it has caught up.
+            return Ok(());
+        }
+        let agrees = if told == ledger.end() {
             *known == at.committed.cluster
         } else {
             known == replayed.up_to(config, at.committed, told)
@@ -87,17 +91,17 @@ impl Keyed for Standby<'static> {
 /// The metadata after some entries of the committed log.
 #[derive(Clone, Default)]
 pub(crate) struct Replayed {
-    entries: usize,
+    end: Offset,
     /// The numbers of topics and of partitions for which the metadata has room. A cluster can grow during its run.
     room: (usize, usize),
     cluster: Option<Cluster>,
 }
 
 impl Replayed {
-    /// Returns the metadata after the first `told` entries.
-    fn up_to(&mut self, config: &Config, committed: &Committed, told: usize) -> &Cluster {
+    /// Returns the metadata after the entries below `told`.
+    fn up_to(&mut self, config: &Config, committed: &Committed, told: Offset) -> &Cluster {
         let room = (config.topics.len(), config.partitions.len());
-        if told < self.entries || room != self.room {
+        if told < self.end || room != self.room {
             *self = Self {
                 room,
                 ..Self::default()
@@ -105,11 +109,15 @@ impl Replayed {
         }
 
         let cluster = self.cluster.get_or_insert_with(|| Cluster::empty(config));
-        for known in committed.ledger.committed.iter().take(told).skip(self.entries) {
-            if let Content::Decision(decision) = &known.entry.content {
-                decision.records.iter().for_each(|record| cluster.apply(record));
-            }
-            self.entries += 1;
+        self.end = self.end.max(committed.ledger.base());
+        for known in committed
+            .ledger
+            .since(self.end)
+            .iter()
+            .take((told.0 - self.end.0) as usize)
+        {
+            known.entry.apply_to(cluster);
+            self.end = self.end.plus(1);
         }
         cluster
     }

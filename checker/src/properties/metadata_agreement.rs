@@ -5,6 +5,7 @@ use models::Kafka;
 use models::config::Config;
 use models::state::raft_host::{Committed, RaftManager};
 use models::state::slots::{Slot, Value};
+use models::terms::ids::Offset;
 use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
@@ -43,21 +44,26 @@ impl Keyed for Copy<'static> {
 #[derive(Clone, Default)]
 pub(crate) struct CommonPrefix {
     rewrites: u32,
-    entries: usize,
+    end: Offset,
 }
 
 impl CommonPrefix {
-    /// Compares the entries behind it, and returns its new length.
-    pub(super) fn extend(&mut self, at: &Copy<'_>) -> usize {
-        let log = &at.manager.log;
-        if self.rewrites != log.rewrites() || self.entries > log.entries().len() {
-            (self.rewrites, self.entries) = (log.rewrites(), 0);
+    /// Compares the entries behind it, and returns its new end. Entries that either side has merged were compared before.
+    pub(super) fn extend(&mut self, at: &Copy<'_>) -> Offset {
+        let (log, ledger) = (&at.manager.log, &at.committed.ledger);
+        if self.rewrites != log.rewrites() || self.end > log.end() {
+            (self.rewrites, self.end) = (log.rewrites(), Offset::ZERO);
+        }
+        let last_merged = log.base().max(ledger.base());
+        if last_merged > Offset::ZERO {
+            self.end = self.end.max(last_merged.plus(1).min(log.end()));
         }
 
-        let committed = at.committed.ledger.committed.iter().skip(self.entries);
-        let pairs = log.entries()[self.entries..].iter().zip(committed);
-        self.entries += pairs.take_while(|(entry, known)| **entry == known.entry).count();
-        self.entries
+        let pairs = log.since(self.end).iter().zip(ledger.since(self.end));
+        self.end = self
+            .end
+            .plus(pairs.take_while(|(entry, known)| **entry == known.entry).count());
+        self.end
     }
 }
 
@@ -90,12 +96,11 @@ impl Incremental for MetadataAgreement {
     fn check_changes(config: &Config, at: Copy<'_>, _: Offsets, prefix: &mut Self::Memory) -> Result<(), Failure> {
         let offset = prefix.extend(&at);
         let log = &at.manager.log;
-        if offset >= log.high_watermark().0 as usize {
+        if offset >= log.high_watermark() {
             return Ok(());
         }
-
-        let (node, entry) = (config.roster().node(at.id), &log.entries()[offset]);
-        let found = match at.committed.ledger.committed.get(offset) {
+        let (node, entry) = (config.roster().node(at.id), &log.since(offset)[0]);
+        let found = match at.committed.ledger.since(offset).first() {
             Some(known) => format!("{} is committed there", known.entry),
             None => "nothing is committed there".to_owned(),
         };

@@ -3,6 +3,7 @@
 
 use models::Kafka;
 use models::config::Config;
+use models::terms::ids::Offset;
 use models::terms::members::NodeId;
 use sim_core::{Failure, Property};
 
@@ -46,15 +47,10 @@ impl Incremental for MetadataComplete {
             return Ok(());
         }
         let node = config.roster().node(at.id);
-        let earlier = at
-            .committed
-            .ledger
-            .committed
-            .iter()
-            .enumerate()
-            .skip(prefix.extend(&at));
+        let from = prefix.extend(&at).max(at.committed.ledger.base());
+        let earlier = (from.0..).map(Offset).zip(at.committed.ledger.since(from));
         for (offset, known) in earlier.filter(|(_, known)| known.epoch < member.epoch()) {
-            let found = match at.manager.log.entries().get(offset) {
+            let found = match at.manager.log.entry(offset) {
                 Some(entry) if *entry == known.entry => continue,
                 Some(entry) => format!("has {entry} there"),
                 None => "ends before it".to_owned(),

@@ -35,9 +35,9 @@ pub(super) struct StepChanges {
     is_general: bool,
     /// The number of damaged replicas of each partition, after its last fact.
     damaged: Vec<usize>,
-    /// The numbers of committed entries and of elections in the quorum, and whether the step has changed them. Most steps of a
+    /// The end of the committed entries and the number of elections in the quorum, and whether the step has changed them. Most steps of a
     /// controller could, but only answer an empty fetch.
-    quorum_progress: Option<(usize, u32)>,
+    quorum_progress: Option<(Offset, u32)>,
     has_quorum_progressed: bool,
 }
 
@@ -70,7 +70,7 @@ impl StepChanges {
                     }
                 }
                 (Slot::Committed, Value::Committed(committed)) => {
-                    let progress = Some((committed.ledger.committed.len(), committed.ledger.elections()));
+                    let progress = Some((committed.ledger.end(), committed.ledger.elections()));
                     self.has_quorum_progressed |= std::mem::replace(&mut self.quorum_progress, progress) != progress;
                 }
                 _ => {}

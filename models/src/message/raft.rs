@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use sim_core::words::joined;
 
 use crate::fact::Fact;
-use crate::metadata::Record;
+use crate::metadata::{Cluster, Record};
 use crate::terms::ids::{Directory, Offset};
 use crate::terms::members::{Epoch, Lane, NodeId, Waiting};
 
@@ -261,6 +261,18 @@ pub enum Content {
     Voters(Vec<VoterKey>),
     /// Everything that the cluster's controller decided in one event.
     Decision(Arc<Decision>),
+    /// The result of all entries up to this offset, which it replaces. Only the first entry of a long log can be one.
+    Merged(Arc<MergedEntries>),
+}
+
+/// The metadata that the beginning of a log describes. Kafka: the content of a snapshot file.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+pub struct MergedEntries {
+    /// The offset of the last of the entries.
+    pub last: Offset,
+    pub cluster: Cluster,
+    /// Their voter sets, in order.
+    pub voter_sets: Vec<Vec<VoterKey>>,
 }
 
 /// Everything that the cluster's controller decided in one event. It takes effect when it is committed.
@@ -280,6 +292,39 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Returns the offset of this entry, if it is the first one of a log.
+    pub fn offset_as_first(&self) -> Offset {
+        match &self.content {
+            Content::Merged(merged) => merged.last,
+            Content::LeaderChange(_) | Content::Metadata(_) | Content::Voters(_) | Content::Decision(_) => Offset::ZERO,
+        }
+    }
+
+    /// Returns the records that brokers apply.
+    pub fn records(&self) -> &[Record] {
+        match &self.content {
+            Content::Decision(decision) => &decision.records,
+            Content::LeaderChange(_) | Content::Metadata(_) | Content::Voters(_) | Content::Merged(_) => &[],
+        }
+    }
+
+    /// Returns the voter sets that it has, or stands for.
+    pub(crate) fn voter_sets(&self) -> &[Vec<VoterKey>] {
+        match &self.content {
+            Content::Voters(voters) => core::slice::from_ref(voters),
+            Content::Merged(merged) => &merged.voter_sets,
+            Content::LeaderChange(_) | Content::Metadata(_) | Content::Decision(_) => &[],
+        }
+    }
+
+    /// Applies the entry to the metadata of the earlier ones.
+    pub fn apply_to(&self, cluster: &mut Cluster) {
+        if let Content::Merged(merged) = &self.content {
+            cluster.clone_from(&merged.cluster);
+        }
+        self.records().iter().for_each(|record| cluster.apply(record));
+    }
+
     /// Returns true if the entry has no effect (`NoOpRecord`).
     pub fn is_idle(&self) -> bool {
         matches!(&self.content, Content::Decision(decision) if decision.records.is_empty() && decision.facts.is_empty())
@@ -299,6 +344,7 @@ impl fmt::Display for Entry {
                 write!(f, "e{}:", self.epoch)?;
                 decision.records.iter().try_for_each(|record| write!(f, " [{record}]"))
             }
+            Content::Merged(merged) => write!(f, "e{}:snapshot up to {}", self.epoch, merged.last),
         }
     }
 }

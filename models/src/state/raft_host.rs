@@ -26,6 +26,9 @@ use crate::terms::{Mark, Silence, Timer};
 /// Without a clock: number of elections that a member can start without spending budget after it has lost its leader.
 pub(crate) const PATIENCE: u8 = 3;
 
+/// A snapshot with so many entries keeps only their result, so that a run of days has bounded memory. Searches never get there.
+pub const MERGED_MIN: usize = 200;
+
 /// The raft member of a process, for its controller and its broker. Kafka: `KafkaRaftManager`.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct RaftManager {

@@ -75,13 +75,10 @@ impl Part<'_> {
     pub(crate) fn supports(&mut self, cx: &mut Context<'_>, notice: &Notice) -> bool {
         let host = &mut self.manager.host;
         if let Notice::Committed(from, entries) | Notice::Loaded(from, entries) = notice {
-            let has_upgrade = upgrade_records(entries).next().is_some();
+            let has_upgrade = entries.iter().any(has_upgrade);
             host.has_seen_upgrade |= has_upgrade;
-            if has_upgrade || (from.0 == 0 && host.running.is_some()) {
-                let committed = self
-                    .manager
-                    .log
-                    .read(Default::default(), from.plus(entries.len()).0 as usize);
+            if has_upgrade || (*from == self.manager.log.base() && host.running.is_some()) {
+                let committed = self.manager.log.below(from.plus(entries.len()));
                 let release = host.running.unwrap_or(cx.config().releases.release);
                 if !release.supports(&versions_in(committed).levels(cx.config())) {
                     host.is_unsupported = true;
@@ -134,17 +131,22 @@ impl Part<'_> {
     }
 }
 
-fn upgrade_records(entries: &[Entry]) -> impl Iterator<Item = &Record> {
-    let records = entries.iter().flat_map(|entry| match &entry.content {
-        Content::Decision(decision) => &decision.records[..],
-        Content::LeaderChange(_) | Content::Metadata(_) | Content::Voters(_) => &[],
-    });
-    records.filter(|record| matches!(record, Record::Upgrade(_)))
+fn is_upgrade(record: &&Record) -> bool {
+    matches!(record, Record::Upgrade(_))
 }
 
-/// Returns metadata that has only the levels and the releases of a log.
+fn has_upgrade(entry: &Entry) -> bool {
+    let has_merged_one = matches!(&entry.content, Content::Merged(merged) if merged.cluster.versions().is_some());
+    has_merged_one || entry.records().iter().any(|record| is_upgrade(&record))
+}
+
+/// Returns metadata with the levels and the releases of a log. Its other parts can be outdated.
 fn versions_in(entries: &[Entry]) -> Cluster {
-    let mut cluster = Cluster::default();
-    upgrade_records(entries).for_each(|record| cluster.apply(record));
+    let mut cluster = match entries.first().map(|first| &first.content) {
+        Some(Content::Merged(merged)) => merged.cluster.clone(),
+        Some(_) | None => Cluster::default(),
+    };
+    let records = entries.iter().flat_map(Entry::records);
+    records.filter(is_upgrade).for_each(|record| cluster.apply(record));
     cluster
 }

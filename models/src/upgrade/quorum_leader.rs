@@ -104,7 +104,7 @@ impl ActiveSide<'_> {
 
     /// Kafka: `AddVoterHandler`. It does not ask whether an operator has removed this voter (KAFKA-19850).
     fn join(&mut self, cx: &mut Context<'_>, controller: ControllerId, key: VoterKey) {
-        let names_it = |entry: &Entry| matches!(&entry.content, Content::Voters(voters) if voters.contains(&key));
+        let names_it = |entry: &Entry| entry.voter_sets().iter().any(|voters| voters.contains(&key));
         let was_removed = cx.config().roster().raft.first_voters().any(|voter| voter == key)
             || self.manager.log.entries().iter().any(names_it);
         if self.part().change_voters(cx, raft::Command::AddVoter(key.id)).is_ok() {

@@ -560,7 +560,7 @@ impl StepFormatter<'_, '_> {
         let (Some(before), Some(now)) = (manager(after - 1), manager(after)) else {
             return Some(String::new());
         };
-        let entries = before.log.entries().len() - now.log.entries().len();
+        let entries = (before.log.end().0 - now.log.end().0) as usize;
         let vote = before.member.state() != now.member.state();
         Some(match (entries, vote) {
             (0, false) => return None,

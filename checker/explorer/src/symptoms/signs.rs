@@ -4,7 +4,7 @@
 //! replica, because a fetch tells the truth about the follower's log, and because a majority of the controllers remembers who can be
 //! elected. A failed step is a *sign*. Most signs are harmless by themselves, so they only guide a search, and none names a bug.
 
-use models::message::raft::Content;
+use models::message::raft::Entry;
 use models::message::{FetchResult, Msg};
 use models::metadata::{PartitionState, Record};
 use models::state::log::Log;
@@ -393,10 +393,7 @@ fn compare_with_controllers(suspect: &mut Suspect, state: &State<'_>) {
 
 /// Returns the state of a partition at the end of a controller's metadata log.
 fn latest_state(manager: &RaftManager, partition: Partition) -> Option<&PartitionState> {
-    let records = manager.log.entries().iter().flat_map(|entry| match &entry.content {
-        Content::Decision(decision) => &decision.records[..],
-        Content::LeaderChange(_) | Content::Metadata(_) | Content::Voters(_) => &[],
-    });
+    let records = manager.log.entries().iter().flat_map(Entry::records);
     records.rev().find_map(|record| match record {
         Record::Partition(changed, state) if *changed == partition => Some(state),
         _ => None,

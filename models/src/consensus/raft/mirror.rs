@@ -178,7 +178,7 @@ impl Mirror {
         let content = match &entry.content {
             Content::LeaderChange(id) => Content::LeaderChange(self.node(*id)),
             Content::Voters(voters) => Content::Voters(voters.iter().map(|key| self.key(*key)).collect()),
-            Content::Metadata(_) | Content::Decision(_) => entry.content.clone(),
+            Content::Metadata(_) | Content::Decision(_) | Content::Merged(_) => entry.content.clone(),
         };
         let epoch = entry.epoch;
         Entry { epoch, content }

@@ -9,7 +9,6 @@ use crate::consensus::net::{End, Layer};
 use crate::message::raft::{Msg, Notice};
 use crate::rules::Switch;
 use crate::terms::choices::ENTRIES_LOST;
-use crate::terms::ids::Offset;
 use crate::terms::members::NodeSet;
 
 /// Starts the process from its quorum-state file and its log. Kafka: `QuorumState.initialize`.
@@ -44,9 +43,9 @@ pub fn on_start(mut at: Side<'_>, cx: &mut Context<'_>) {
 impl Side<'_> {
     /// Sends the local snapshot, if there is one, to the controller. Kafka: `KafkaRaftClient.updateListenersProgress`.
     fn tell_snapshot(&self, cx: &mut Context<'_>) {
-        let snapshot = self.log.read(Offset::ZERO, self.log.start().0 as usize);
+        let snapshot = self.log.below(self.log.start());
         if !snapshot.is_empty() && cx.config().controllers == Layer::Attached {
-            cx.send(self.me, Msg::Notice(Notice::Loaded(Offset::ZERO, snapshot.to_vec())));
+            cx.send(self.me, Msg::Notice(Notice::Loaded(self.log.base(), snapshot.to_vec())));
         }
     }
 }

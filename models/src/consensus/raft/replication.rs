@@ -262,7 +262,7 @@ pub fn on_fetch_snapshot(at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch
     }
     // A newer snapshot includes the requested one.
     let end = at.log.start().max(tip.end);
-    let entries = at.log.read(Offset::ZERO, end.0 as usize).to_vec();
+    let entries = at.log.below(end).to_vec();
     cx.reply(from, Msg::Snapshot(epoch, entries));
 }
 
@@ -273,7 +273,8 @@ pub fn on_snapshot(mut at: Side<'_>, cx: &mut Context<'_>, from: NodeId, epoch: 
     }
     let before = at.log.high_watermark();
     at.log.load(entries);
-    let loaded = entries.get(before.0 as usize..).unwrap_or(&[]).to_vec();
+    let before = before.max(at.log.base());
+    let loaded = at.log.since(before).to_vec();
     if cx.config().controllers == Layer::Attached {
         cx.send(at.me, Msg::Notice(Notice::Loaded(before, loaded.clone())));
     }

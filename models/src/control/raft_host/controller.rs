@@ -185,11 +185,7 @@ impl QuorumController {
             Some(stable) => &mut **stable,
             None => &mut self.controller.cluster,
         };
-        for entry in entries.iter().skip(known) {
-            if let Content::Decision(decision) = &entry.content {
-                decision.records.iter().for_each(|record| cluster.apply(record));
-            }
-        }
+        entries.iter().skip(known).for_each(|entry| entry.apply_to(cluster));
         self.told = self.told.max(from.plus(entries.len()));
         self.release(cx);
     }

@@ -14,7 +14,7 @@ use crate::consensus::raft::{self, Raft, election, process, reconfig, replicatio
 use crate::message::Msg;
 use crate::message::raft::{Content, Entry, Msg as RaftMsg, Notice};
 use crate::metadata::{Cluster, Record};
-use crate::state::raft_host::{Committed, FirstMetadata, PATIENCE, RaftManager, ReadMetadata};
+use crate::state::raft_host::{Committed, FirstMetadata, MERGED_MIN, PATIENCE, RaftManager, ReadMetadata};
 use crate::state::slots::{self, Slot, Value};
 use crate::terms::ids::{BrokerId, Node, Offset};
 use crate::terms::members::{Epoch, NodeId, NodeSet};
@@ -120,6 +120,13 @@ pub fn on_wipe(mut at: Part<'_>, cx: &mut Context<'_>) {
 /// later, by size or age.
 pub fn on_snapshot_due(mut at: Part<'_>, cx: &mut Context<'_>) {
     at.run(cx, process::on_snapshot_due);
+
+    let start = at.manager.log.start();
+    if at.manager.log.below(start).len() >= MERGED_MIN {
+        let cluster = at.metadata_below(cx.config(), start);
+        at.manager.log.merge_snapshot(cluster);
+        at.committed.into_iter().for_each(Committed::merge_entries);
+    }
 }
 
 /// Handles a message from another member.
@@ -306,13 +313,20 @@ impl Part<'_> {
                         cx,
                         broker,
                         from.plus(entries.len()),
-                        entries.iter().map(|entry| Cow::from(decided(entry))),
+                        entries.iter().map(|entry| Cow::from(entry.records())),
                     );
                 }
                 // Sends all missed metadata as one batch, so that the broker sees no intermediate states. Kafka:
                 // `MetadataLoader.handleLoadSnapshot`.
                 Notice::Loaded(from, entries) => {
-                    let all = entries.iter().flat_map(decided).cloned().collect();
+                    // The broker lacks records that no entry has any more, so it gets their result.
+                    if entries
+                        .first()
+                        .is_some_and(|first| matches!(first.content, Content::Merged(_)))
+                    {
+                        self.manager.first = FirstMetadata::Awaited;
+                    }
+                    let all = entries.iter().flat_map(Entry::records).cloned().collect();
                     self.tell_broker(cx, broker, from.plus(entries.len()), core::iter::once(all));
                 }
                 Notice::Leads(_) | Notice::Lost => {}
@@ -359,13 +373,10 @@ impl Part<'_> {
         let is_prefix = |last: &ReadMetadata| last.rewrites == log.rewrites() && last.end <= end;
         let (from, mut cluster) = match last.as_deref() {
             Some(last) if is_prefix(last) => (last.end, last.cluster.clone()),
-            Some(_) | None => (Offset::ZERO, Cluster::empty(config)),
+            Some(_) | None => (log.base(), Cluster::empty(config)),
         };
-        let entries = log.read(from, (end.0 - from.0) as usize);
-        entries
-            .iter()
-            .flat_map(decided)
-            .for_each(|record| cluster.apply(record));
+        let entries = log.read(from, end.0.saturating_sub(from.0) as usize);
+        entries.iter().for_each(|entry| entry.apply_to(&mut cluster));
         if config.pace == TimeModel::Clock {
             *last = Some(Box::new(ReadMetadata {
                 rewrites: log.rewrites(),
@@ -400,13 +411,5 @@ impl Part<'_> {
             }
             self.manager.told = after.epoch;
         }
-    }
-}
-
-/// Returns the records of an entry, which brokers apply.
-fn decided(entry: &Entry) -> &[Record] {
-    match &entry.content {
-        Content::Decision(decision) => &decision.records,
-        Content::LeaderChange(_) | Content::Metadata(_) | Content::Voters(_) => &[],
     }
 }

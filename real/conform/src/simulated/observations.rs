@@ -120,7 +120,7 @@ impl Observations {
                         }
                     }
                 }
-                Content::Metadata(_) | Content::Voters(_) => {}
+                Content::Metadata(_) | Content::Voters(_) | Content::Merged(_) => {}
             }
         }
     }
