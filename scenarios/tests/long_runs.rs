@@ -78,7 +78,7 @@ fn played(seed: u64) -> Played {
         every: Span::from_s(3),
         limits: kinds.map(limit).into(),
         is_survivable: false,
-        delays_messages: true,
+        varies_timing: true,
     };
     let run = LongRun::new(scenario(seed), &rates, seed);
     let leg = run.play(&|| false, &|_| ()).unwrap();

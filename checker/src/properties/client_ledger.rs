@@ -19,6 +19,9 @@ pub trait Observed {
     /// Returns the groups whose coordinators work and have replicated their logs. A deleted group has no state.
     fn groups(&self) -> Vec<(&str, Option<&group::Group>)>;
 
+    /// Returns false if the coordinator of a group cannot store an assignment, because its partition has too few replicas in sync.
+    fn can_rebalance(&self, group: &str) -> bool;
+
     /// Returns the number of a topic's partitions that the metadata of all members of a group has.
     fn known_partitions(&self, group: &str, topic: &str) -> u32;
 
@@ -292,10 +295,7 @@ impl History {
     fn group(&self, name: &str, state: Option<&group::Group>, cluster: &impl Observed) -> Group {
         let mut group = Group {
             name: name.to_owned(),
-            unowned: state
-                .and_then(|own| unowned(name, &own.membership, cluster))
-                .into_iter()
-                .collect(),
+            unowned: Vec::from_iter(state.and_then(|state| unowned(name, &state.membership, cluster))),
             shared: self.shared.clone(),
             offsets: self.misplaced.values().cloned().collect(),
             skipped: Vec::new(),
@@ -331,6 +331,9 @@ fn offset(offsets: &Offsets, partition: &TopicPartition) -> Option<i64> {
 }
 
 fn unowned(name: &str, membership: &Membership, cluster: &impl Observed) -> Option<String> {
+    if !cluster.can_rebalance(name) {
+        return None;
+    }
     let subscribed = membership.topics().into_iter().flatten().flat_map(|topic| {
         let numbers = 0..cluster.known_partitions(name, topic).cast_signed();
         numbers.map(move |number| TopicPartition::new(topic, number))

@@ -19,7 +19,7 @@ pub(crate) const ABOUT: About = About {
     name: "rebalance-ends",
     claim: "Each partition that a consumer group reads gets an owner.",
     formula: "∀g ∈ Groups, p ∈ Topics(g) : members(g) ≠ ∅ ⇝ ∃m ∈ members(g) : p ∈ owned(m)",
-    assumptions: "checked when the cluster is quiescent and the coordinator works",
+    assumptions: "checked when the cluster is quiescent and the coordinator can write",
     source: "KIP-62, KIP-848; GroupCoordinator",
     korean: "컨슈머 그룹이 읽는 모든 파티션은 결국 담당 멤버를 얻는다.",
 };

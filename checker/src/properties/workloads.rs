@@ -15,6 +15,8 @@ pub(crate) struct Workloads<T> {
     read_to: Option<Offset>,
     /// The records of each producer so far. A producer that the property does not cover has no notes.
     producers: Vec<(Range<u32>, Option<T>)>,
+    /// The lowest record so far that is behind all workloads, as those of coordinators and of transactions are.
+    first_foreign: Option<RecordId>,
 }
 
 impl<T> Workloads<T> {
@@ -55,7 +57,13 @@ impl<T> Workloads<T> {
         let mut producers = self.producers.iter();
         let known = producers.position(|(records, _)| records.contains(&record.0));
         let position = known.or_else(|| {
-            let (client, records) = config.workload_with(record)?;
+            if self.first_foreign.is_some_and(|first| record >= first) {
+                return None;
+            }
+            let Some((client, records)) = config.workload_with(record) else {
+                self.first_foreign = Some(record).filter(|record| record.0 > 0);
+                return None;
+            };
             self.producers.push((records, first_notes(client)));
             Some(self.producers.len() - 1)
         })?;

@@ -95,7 +95,7 @@ impl Promises {
     /// No promises, with a sum that follows each commit. `Default` has no sum, because a literal can bring its own records.
     pub(super) fn empty() -> Self {
         Self {
-            sum: CommittedSum::empty(),
+            sum: Derived(CommittedSum::starting_at(Offset::ZERO)),
             ..Self::default()
         }
     }
@@ -120,8 +120,7 @@ impl Promises {
 
     /// Marks the sum as unusable if a client saw another record than the committed one.
     fn compare(&mut self, offset: Offset, record: RecordId) {
-        let agrees = self.committed_at(offset).is_some_and(|stored| stored.record == record);
-        self.sum.0.is_plain &= agrees;
+        self.sum.0.is_plain &= self.is_committed(offset, record);
     }
 
     /// The committed record at this offset.
@@ -178,6 +177,29 @@ impl Promises {
         self.read = self.read.split_off(&below);
         self.gave_way = self.gave_way.split_off(&below);
         self.lost_early.retain(|(offset, ..)| *offset >= below);
+        if !self.sum.0.is_plain {
+            self.renew_sum();
+        }
+    }
+
+    /// Computes the sum again. It becomes usable when the records that clients and leaders disagree about are gone.
+    fn renew_sum(&mut self) {
+        let Some(first) = self.committed.keys().next() else {
+            return;
+        };
+        let mut sum = CommittedSum::starting_at(*first);
+        for Commitment { stored, .. } in self.committed.values() {
+            sum.commit(stored.offset, stored.record, stored.epoch);
+        }
+
+        let acked = self.acked.iter().map(|(offset, promise)| (offset, &promise.record));
+        let mut seen = acked.chain(&self.read);
+        sum.is_plain &= seen.all(|(offset, record)| self.is_committed(*offset, *record));
+        self.sum.0 = sum;
+    }
+
+    fn is_committed(&self, offset: Offset, record: RecordId) -> bool {
+        self.committed_at(offset).is_some_and(|stored| stored.record == record)
     }
 
     /// Records the first commit of a record, in place of any other one at its offset.

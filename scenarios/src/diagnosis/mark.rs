@@ -216,15 +216,14 @@ pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
         migration: MigrationMarks::of(&world),
         ..Marks::default()
     };
-    let mut before = world.clone();
+    // This world follows one step behind, because a copy of each changed log would cost more with each record.
+    let (mut before, mut of_before) = (world.clone(), Scratch::default());
     for decision in &run.decisions {
         if perform(&mut world, decision, &mut scratch).is_err() {
             break;
         }
         marks.follow(&before, &decision.action, &scratch, &world);
-        for place in &scratch.written {
-            before.set(*place, world.values()[*place].clone());
-        }
+        perform(&mut before, decision, &mut of_before).expect("the other world has just made this step");
     }
     // A shrunk trace ends as soon as a cycle is inevitable, so the cause can be among the steps that follow by themselves.
     if built.config.pace == TimeModel::Free && ends_in_a_cycle(built, run) {

@@ -73,7 +73,7 @@ fn search(
     Ok((findings, start))
 }
 
-/// Saves the failure, and prints the answer.
+/// Saves the failure or a single clean run, and prints the answer.
 fn answer(call: &mut Call<'_>, args: &Explore, (mut findings, start): (LongFindings, Instant)) -> Exit {
     let mut script = None;
     if let Some(finding) = findings.told.map(|position| &findings.findings[position]) {
@@ -91,12 +91,18 @@ fn answer(call: &mut Call<'_>, args: &Explore, (mut findings, start): (LongFindi
             .for_each(|outcome| outcome.trace.clone_from(&path));
     }
 
+    let clean_trace = findings.clean_trace.as_ref().and_then(|trace| {
+        let name = format!("{}-{}", trace.scenario.name, trace.header.seed);
+        traces::keep(call, trace, &name)
+    });
+
     call.out.gaps.extend(findings.answer.not_modelled.iter().cloned());
     let report = LongReport {
         args,
         settings: &call.settings,
         findings: &findings,
         script,
+        clean_trace,
         elapsed: start.elapsed(),
     };
     crate::report::print(call.out, &report, Some(findings.exit));

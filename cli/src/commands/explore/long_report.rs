@@ -7,6 +7,7 @@ use scenarios::diagnosis::answer::Verdict;
 use scenarios::diagnosis::answer::text::Line;
 use serde_json::{Map, Value, json};
 use sim_core::words::grouped;
+use sim_text::input::quote::quoted;
 
 use super::report::run_command;
 use super::row::SavedPlay;
@@ -22,6 +23,8 @@ pub(super) struct LongReport<'r> {
     pub findings: &'r LongFindings,
     /// The short scenario of the failure.
     pub script: Option<SavedPlay>,
+    /// The path of the trace of a single run without damage.
+    pub clean_trace: Option<String>,
     pub elapsed: Duration,
 }
 
@@ -69,7 +72,9 @@ impl Report for LongReport<'_> {
     fn text(&self, out: &mut Output) {
         let again = |seed| self.again(seed);
         let script = self.script.as_ref().and_then(run_command);
-        let closing = script.map(|command| Line::Whole("run it", command));
+        let run_it = script.map(|command| Line::Whole("run it", command));
+        let draw = |path: &String| Line::Whole("draw it", format!("sim report {}", quoted(path)));
+        let closing = run_it.or(self.clean_trace.as_ref().map(draw));
         outcomes::print(out, &self.findings.lines(&again, closing.into_iter().collect()));
         if out.verbosity >= Verbosity::Verbose {
             out.line("");
@@ -96,6 +101,7 @@ impl Report for LongReport<'_> {
     /// - `findings`: The first run with each `kind` of damage, with its `seed`, the `seconds` in that run, the violated `property`, and
     ///   the number of `runs` with this kind. `shortened` says whether a new cluster has repeated it.
     /// - `file`, `play_seed`: The saved scenario of the failure, and the seed with which `sim run` repeats it.
+    /// - `trace`: For a single run without damage, the file from which `sim report` draws it.
     /// - `timing`: With `--timing`, the `milliseconds` of the search.
     /// - `stopped`: `interrupted`, after Ctrl-C or SIGTERM.
     fn json(&self) -> Value {
@@ -134,9 +140,10 @@ impl Report for LongReport<'_> {
             "findings": each(findings, finding),
             "file": self.script.as_ref().and_then(|script| script.file.as_deref()),
             "play_seed": self.script.as_ref().map(|script| script.seed),
+            "trace": self.clean_trace,
             "timing": self.milliseconds().map(|milliseconds| json!({ "milliseconds": milliseconds })),
             "stopped": answer.is_interrupted.then_some("interrupted"),
         });
-        sparse(&["file", "play_seed", "timing", "stopped"], json)
+        sparse(&["file", "play_seed", "trace", "timing", "stopped"], json)
     }
 }

@@ -6,7 +6,7 @@ use models::coordinator::group::Group;
 use sim_formats::names::responded;
 
 use super::context::ApplicationContext;
-use crate::metadata::{is_all_readable, leader_of, partition_count, partition_of_group};
+use crate::metadata::{is_all_readable, is_writable, leader_of, partition_count, partition_of_group};
 use crate::state::replica_log;
 
 /// A quiescent cluster, as the properties of clients read it.
@@ -31,6 +31,11 @@ impl Observed for ClusterObserved<'_, '_> {
         names
             .map(|name| (name.as_str(), coordinators.current_group(world, name)))
             .collect()
+    }
+
+    fn can_rebalance(&self, group: &str) -> bool {
+        let world = self.context.world();
+        partition_of_group(world, group).is_some_and(|home| is_writable(world, home))
     }
 
     fn known_partitions(&self, group: &str, topic: &str) -> u32 {

@@ -32,6 +32,8 @@ pub(crate) struct Workload {
     /// The consumers that fetch records, by their partitions.
     consumers: BTreeMap<Partition, Vec<ClientId>>,
     pace: Pace,
+    /// The time until which producers begin no batch.
+    paused_until: Instant,
 }
 
 #[derive(Clone, Debug)]
@@ -85,6 +87,14 @@ impl Workload {
 
     pub(crate) fn end_load(&mut self) {
         self.pace = Pace::Stopped;
+    }
+
+    pub(crate) fn pause_until(&mut self, end: Instant) {
+        self.paused_until = self.paused_until.max(end);
+    }
+
+    pub(crate) fn is_paused(&self, now: Instant) -> bool {
+        now < self.paused_until
     }
 
     pub(crate) fn is_under_load(&self) -> bool {
@@ -143,6 +153,7 @@ impl Workload {
                 }
                 (now + CONSUMER_PAUSE, true)
             }
+            (ClientKind::Producer(_), _) if now < self.paused_until => (now + PRODUCER_PAUSE, false),
             (ClientKind::Producer(_), Pace::Usual) => (now + PRODUCER_PAUSE, true),
             (ClientKind::Producer(_), Pace::Stopped) => (now + PRODUCER_PAUSE, false),
             (ClientKind::Producer(_), Pace::Load(intervals)) => {

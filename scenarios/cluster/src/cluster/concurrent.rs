@@ -59,6 +59,10 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             let sentence = self.slow_messages(broker, of, span(by));
             return self.note(sentence);
         }
+        if let Event::PauseWrites { lasts, .. } = event {
+            let sentence = self.pause_writes(lasts);
+            return self.note(sentence);
+        }
         match event.client_action() {
             Some((ClientCommand::Change(_, name), _)) if self.group_of(&name).is_none() => {}
             Some((action @ ClientCommand::Change(..), sentence)) => {
@@ -152,6 +156,12 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             0 => format!("{} are as fast as before", traffic.of(broker)),
             us => format!("{} take {} longer", traffic.of(broker), TimeSpan::from_micros(us)),
         }
+    }
+
+    /// Keeps the scenario's producers from beginning a batch for some time. Returns that in words.
+    pub(crate) fn pause_writes(&mut self, lasts: TimeSpan) -> String {
+        self.workload.pause_until(self.now() + span(lasts));
+        format!("the producers send nothing new for {lasts}")
     }
 
     /// Schedules the end of a stalled disk, if the event has one.

@@ -5,6 +5,9 @@ use std::collections::BTreeMap;
 use checker::settling::SettleDetector;
 use models::config::ClientKind;
 use models::message::Command;
+use models::state::raft_host::MERGED_MIN;
+use models::state::slots::{Slot, Value};
+use models::terms::Event;
 use models::terms::disks::LogCommand;
 use models::terms::ids::{ClientId, Node, Offset, Partition};
 use sim_core::{Action, Span};
@@ -37,6 +40,11 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
             .client_ids()
             .map(|client| per_record * records_per_turn(built, client));
         self.workload.begin_load(intervals.collect());
+        self.simulation.files.give_keys();
+    }
+
+    pub(crate) fn are_writes_paused(&self) -> bool {
+        self.workload.is_paused(self.now())
     }
 
     pub(crate) fn is_under_load(&self) -> bool {
@@ -82,6 +90,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
     /// Lets each leader delete its old records, if it has half as many again as it should keep. Frees what earlier calls have deleted.
     pub(crate) fn retain(&mut self, records: u32) {
         self.applications_mut().forget_received();
+        self.snapshot_metadata();
         for partition in self.world().config().all_partitions() {
             let Some(leader) = working_leader(self.world(), partition) else {
                 continue;
@@ -103,6 +112,29 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
         }
     }
 
+    /// Lets each member of the quorum take a snapshot, if its log is long and it has all committed entries.
+    ///
+    /// Differs from Kafka: under a load, a snapshot of the metadata follows every 200 entries. Kafka takes one after 20 MB or an hour.
+    fn snapshot_metadata(&mut self) {
+        let config = self.world().shared_config();
+        let Some(roster) = &config.quorum else { return };
+        let logs = |id| match self.world().get(Slot::RaftManager(id)) {
+            Value::RaftManager(manager) if manager.member.is_up() => Some((id, &manager.log)),
+            _ => None,
+        };
+        let running: Vec<_> = roster.members().filter_map(logs).collect();
+        // Kafka deletes the entries of a snapshot much later, so a member that is only a little behind needs no snapshot.
+        let end = running.iter().map(|(_, log)| log.end()).max();
+        if running.iter().any(|(_, log)| Some(log.high_watermark()) != end) {
+            return;
+        }
+
+        let long = running.iter().filter(|(_, log)| log.entries().len() > MERGED_MIN);
+        for node in long.map(|(id, _)| roster.node(*id)).collect::<Vec<_>>() {
+            self.perform(&Action::Environment(Event::Snapshot(node)));
+        }
+    }
+
     /// Returns the offset below which a leader can delete its records, at most `wanted`.
     ///
     /// Differs from Kafka: under a load, the topic of a coordinator deletes the entries before the first one that is the last of its key.
@@ -111,9 +143,9 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
         let config = self.world().config();
         let topic = &config.topic_of(partition).name;
         if !is_internal(topic) {
-            let keeps_all =
-                config.tier_settings(partition).is_some() || self.cluster_settings().log_settings(topic).compacts;
-            return if keeps_all { Offset::ZERO } else { wanted };
+            // The keys of a load repeat, so compaction would remove these records, too.
+            let is_tiered = config.tier_settings(partition).is_some();
+            return if is_tiered { Offset::ZERO } else { wanted };
         }
         // An old key can keep a long log, which is then read again and again.
         if !(self.now().saturating_since(self.guide().begin()).as_us() / 1_000_000).is_multiple_of(COMPACTION_SECONDS) {

@@ -16,6 +16,9 @@ use crate::context::Core;
 use crate::metadata::replicas_of;
 use crate::state::{Place, log, replica_log};
 
+/// The number of different keys in the records of a load.
+const KEYS_OF_LOAD: u32 = 97;
+
 /// Identifies a batch of the model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Written {
@@ -112,6 +115,8 @@ pub(crate) struct Files {
     pub(super) next: Cell<Option<(u64, Option<Instant>)>>,
     /// The needs of all topics for these timers.
     pub(super) needs: Needs,
+    /// Whether the files have a key for each record, even if its producer has given it none.
+    gives_keys: bool,
 }
 
 /// Changes the files of all brokers, and can only read the rest of the cluster. Kafka: `LogManager`.
@@ -123,6 +128,11 @@ pub struct LogManager<'a, 'c> {
 impl Files {
     pub(crate) fn manager<'a, 'c>(&'a mut self, core: &'a Core<'c>) -> LogManager<'a, 'c> {
         LogManager { files: self, core }
+    }
+
+    /// Gives a key to each record without one, as the producers of a load would do for a compacted topic.
+    pub(crate) fn give_keys(&mut self) {
+        self.gives_keys = true;
     }
 
     pub(super) fn timers_mut(&mut self) -> &mut BTreeMap<BrokerId, LogScheduler> {
@@ -159,7 +169,13 @@ impl LogManager<'_, '_> {
 
     /// Returns a batch as its producer has written it.
     pub(super) fn as_written(&self, batch: &Batch) -> StoredBatch {
-        self.core.records.stored(batch, self.files.append_time(batch))
+        let mut stored = self.core.records.stored(batch, self.files.append_time(batch));
+        if self.files.gives_keys {
+            for (record, id) in stored.records.iter_mut().zip(&batch.records) {
+                record.key.get_or_insert_with(|| format!("k{}", id.0 % KEYS_OF_LOAD));
+            }
+        }
+        stored
     }
 
     /// Returns the base offsets of the segments of a replica.

@@ -40,7 +40,9 @@ impl Player<'_, '_> {
         self.cluster.ignore_quiescence();
         while !self.is_over() && !has_ended(self) {
             let next_turn = self.cluster.now() + TURN;
-            self.transact(per_record);
+            if !self.cluster.are_writes_paused() {
+                self.transact(per_record);
+            }
             if let Some(records) = retained
                 && !self.is_over()
             {

@@ -51,10 +51,19 @@ impl LongRun {
         let lasts = scenario.load.as_ref().map_or(Span::ZERO, |load| span(load.lasts));
         Self {
             rounds: rounds(rates, scenario.brokers.len(), lasts, seed).into(),
-            menu: Arc::new(Menu::new(&scenario, rates.limits.iter().map(|limit| limit.kind))),
+            menu: Arc::new(menu(&scenario, rates)),
             rates: Arc::new(rates.clone()),
             scenario,
             seed,
+        }
+    }
+
+    /// Returns the same plan for another cluster, or for other clients.
+    pub(super) fn with_scenario(&self, scenario: Scenario) -> Self {
+        Self {
+            menu: Arc::new(menu(&scenario, &self.rates)),
+            scenario,
+            ..self.clone()
         }
     }
 
@@ -110,6 +119,10 @@ impl LongRun {
         });
         Ok(player.leg(time, self.seed))
     }
+}
+
+fn menu(scenario: &Scenario, rates: &FaultRates) -> Menu {
+    Menu::of_long_run(scenario, rates.limits.iter().map(|limit| limit.kind))
 }
 
 /// The check of one calm between two rounds of faults.

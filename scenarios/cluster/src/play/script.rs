@@ -64,6 +64,10 @@ impl<'c, 'w> Player<'c, 'w> {
                 let sentence = self.cluster.slow_messages(*broker, *of, span(*by));
                 self.add_event_line(sentence);
             }
+            Event::PauseWrites { lasts, .. } => {
+                let sentence = self.cluster.pause_writes(*lasts);
+                self.add_event_line(sentence);
+            }
             Event::AlterConfig { topic, key, value, .. } => self.alter_topic(topic, key, value),
             Event::Produce { .. } => self.produce(event),
             Event::Consume { .. } | Event::ChangeConsumer { .. } | Event::Transaction { .. } => {

@@ -3,20 +3,23 @@
 //! The last rounds of faults run on a new cluster. They name moments and roles, so they usually do the same there. If they do not, the
 //! scenario has all faults of the run, and its trace has only the end.
 
+use std::cell::Cell;
 use std::sync::Arc;
 
+use checker::properties::Harm;
 use checker::shrink::{Experiment, shrink};
 use checker::watch::Violation;
+use models::config::TimeModel;
 use sim_core::Span;
 use sim_formats::build::{Refusal, span};
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::schema::Scenario;
-use sim_formats::trace::TraceFile;
+use sim_formats::trace::{Run, TraceFile};
 use sim_text::input::time_span::TimeSpan;
 
 use super::{Leg, LongRun, Manner, Options, Played, Until, played};
 use crate::journal::{AfterViolation, IsStopped};
-use crate::random_faults::{Injected, Round, Strike};
+use crate::random_faults::{FaultDriver, Injected, Round, Strike};
 
 /// The numbers of last rounds that are tried, each with the number of tries. These differ in their seeds and in the times of the timers.
 const TRIES: [(usize, u64); 5] = [(1, 16), (2, 8), (4, 4), (8, 2), (16, 1)];
@@ -26,6 +29,12 @@ const WARM_UP: Span = Span::from_s(2);
 const SHIFT: Span = Span::from_ms(1_373);
 
 const SHRINKING_TRIES_MAX: u64 = 150;
+
+/// The steps of all tries together, which take about a minute.
+const SHRINKING_STEPS_MAX: u64 = 20_000_000;
+
+/// The records a second that are tried in place of a higher rate.
+const LOWER_RATES: [u32; 3] = [1, 3, 10];
 
 /// The most steps that a trace keeps. Its file then has about 30 MB.
 const TRACE_STEPS_MAX: usize = 200_000;
@@ -54,6 +63,10 @@ impl LongRun {
     /// Returns a scenario for the violation of this leg. Unless it `shrinks`, that is the whole run.
     pub fn reproduction(&self, leg: &Leg, shrinks: bool, is_stopped: IsStopped<'_>) -> Option<Reproduction> {
         let violation = leg.violation.as_ref()?;
+        let effort = &Effort {
+            is_stopped,
+            steps: Cell::new(0),
+        };
         let rounds = &self.rounds[..leg.rounds];
         let tries = TRIES
             .iter()
@@ -61,13 +74,14 @@ impl LongRun {
         let mut tries = tries.flat_map(|(count, tries)| (0..*tries).map(move |number| (*count, number)));
         let short = tries.find_map(|(count, number)| {
             let run = self.with_last_rounds(&rounds[rounds.len().saturating_sub(count)..], number);
-            Attempt::of(run, violation, is_stopped)
+            Attempt::of(run, violation, effort)
         });
 
         let Some(short) = short else {
             return Some(Reproduction::of(self, leg, violation));
         };
-        let short = shrink(&Strikes(is_stopped), &short, SHRINKING_TRIES_MAX).found;
+        let short = shrink(&Strikes(effort), &short.with_less_work(effort), SHRINKING_TRIES_MAX).found;
+        let short = short.with_less_work(effort);
         let whole = Reproduction {
             is_shortened: true,
             first_told: 0,
@@ -75,8 +89,8 @@ impl LongRun {
         };
         let mut plain = whole.clone();
         plain.scenario.faults = Default::default();
-        let plain = Faults(is_stopped).attempt(&plain.faults, &plain).unwrap_or(whole);
-        Some(shrink(&Faults(is_stopped), &plain, SHRINKING_TRIES_MAX).found)
+        let plain = Faults(effort).attempt(&plain.faults, &plain).unwrap_or(whole);
+        Some(shrink(&Faults(effort), &plain, SHRINKING_TRIES_MAX).found)
     }
 
     /// Returns a scenario whose play with the same seed repeats this leg.
@@ -87,6 +101,22 @@ impl LongRun {
             load.lasts = TimeSpan::from_micros(leg.time.as_us());
         }
         scenario
+    }
+
+    /// Returns a trace without steps that begins at the end of this leg. Its reader repeats the leg, and can so draw it.
+    ///
+    /// # Errors
+    /// Never, because the scenario was built before.
+    pub fn trace_of_end(&self, leg: &Leg) -> Result<TraceFile, Refusal> {
+        let mut trace = TraceFile::record(&Run {
+            scenario: &self.scenario_of(leg),
+            pace: TimeModel::Clock,
+            seed: self.seed,
+            decisions: &[],
+            violation: None,
+        })?;
+        trace.header.after_steps = leg.steps as usize;
+        Ok(trace)
     }
 
     /// Returns a run in which these rounds follow each other from the start.
@@ -163,6 +193,22 @@ fn play_with_seed(manner: Manner<'_>, scenario: &Scenario, seed: u64, until: Unt
     played(manner, scenario, &Options { seed, until }, None)
 }
 
+/// The work that the tries have done.
+struct Effort<'s> {
+    is_stopped: IsStopped<'s>,
+    steps: Cell<u64>,
+}
+
+impl Effort<'_> {
+    fn is_spent(&self) -> bool {
+        self.steps.get() >= SHRINKING_STEPS_MAX || (self.is_stopped)()
+    }
+
+    fn add(&self, steps: u64) {
+        self.steps.set(self.steps.get() + steps);
+    }
+}
+
 /// A short run that has the wanted violation.
 #[derive(Clone)]
 struct Attempt {
@@ -173,14 +219,14 @@ struct Attempt {
 }
 
 impl Attempt {
-    fn of(run: LongRun, wanted: &Violation, is_stopped: IsStopped<'_>) -> Option<Self> {
+    fn of(run: LongRun, wanted: &Violation, effort: &Effort<'_>) -> Option<Self> {
         let count = run.rounds.len();
-        if is_stopped() {
+        if effort.is_spent() {
             return None;
         }
-        let leg = run
-            .play_until(is_stopped, |time, driver| time >= WARM_UP && driver.has_finished(count))
-            .ok()?;
+        let has_ended = |time, driver: &mut FaultDriver| time >= WARM_UP && driver.has_finished(count);
+        let leg = run.play_until(effort.is_stopped, has_ended).ok()?;
+        effort.add(leg.steps);
         if !leg.violation.as_ref()?.is_like(wanted) {
             return None;
         }
@@ -195,10 +241,40 @@ impl Attempt {
         }
         Some(Self { run, leg, strikes })
     }
+
+    /// Leaves out the clients and the records that the violation does not need. Later tries, the diagnosis and real servers all gain.
+    fn with_less_work(mut self, effort: &Effort<'_>) -> Self {
+        for position in (0..self.run.scenario.clients.len()).rev() {
+            let mut fewer = self.run.scenario.clone();
+            fewer.clients.remove(position);
+            let has_producer = fewer.clients.iter().any(|client| client.writes().is_some());
+            // The events of a script can name the client.
+            let has_events = fewer.events().any(|event| !matches!(event, Event::Wait(_)));
+            if has_producer
+                && !has_events
+                && let Some(attempt) = self.in_scenario(&fewer, None, effort)
+            {
+                self = attempt;
+            }
+        }
+
+        let rate = self.run.scenario.load.as_ref().map_or(0, |load| load.rate);
+        let mut lower = LOWER_RATES.into_iter().filter(|lower| *lower < rate);
+        lower
+            .find_map(|lower| self.in_scenario(&self.run.scenario, Some(lower), effort))
+            .unwrap_or(self)
+    }
+
+    fn in_scenario(&self, scenario: &Scenario, rate: Option<u32>, effort: &Effort<'_>) -> Option<Self> {
+        let mut load = scenario.load.clone()?;
+        load.rate = rate.unwrap_or(load.rate);
+        let run = self.run.with_scenario(scenario.under_load(load));
+        Self::of(run, self.leg.violation.as_ref()?, effort)
+    }
 }
 
 /// Runs a plan with fewer faults. Those that remain find their moments again.
-struct Strikes<'s>(IsStopped<'s>);
+struct Strikes<'s>(&'s Effort<'s>);
 
 impl Experiment for Strikes<'_> {
     type Input = (usize, Strike);
@@ -234,7 +310,7 @@ impl Experiment for Strikes<'_> {
 }
 
 /// Plays a scenario with fewer faults. Each keeps the events that end it, because a loss counts only if the cluster could recover.
-struct Faults<'s>(IsStopped<'s>);
+struct Faults<'s>(&'s Effort<'s>);
 
 impl Experiment for Faults<'_> {
     type Input = Injected;
@@ -245,15 +321,22 @@ impl Experiment for Faults<'_> {
     }
 
     fn attempt(&self, faults: &[Injected], wanted: &Reproduction) -> Option<Reproduction> {
-        if self.0() {
+        // Without its restart, a node that a fault has ended would stay down, and the cluster could be stuck for that reason alone.
+        let is_hit = |node| faults.iter().any(|fault| fault.hits(node));
+        let mut removed = wanted.faults.iter().filter(|fault| !faults.contains(fault));
+        let lacks_restart = removed.any(|fault| fault.restarts().is_some_and(is_hit));
+        if self.0.is_spent() || lacks_restart && Harm::of(wanted.violation.property) == Harm::Stuck {
             return None;
         }
+
         let mut scenario = wanted.scenario.clone();
         let added: usize = wanted.faults.iter().map(|fault| fault.events.len()).sum();
         scenario.meanwhile.truncate(scenario.meanwhile.len() - added);
         scenario.meanwhile.extend(Injected::events(faults));
 
-        let played = play_with_seed(Manner::only_checking(self.0), &scenario, wanted.seed, Until::Quiet).ok()?;
+        let manner = Manner::only_checking(self.0.is_stopped);
+        let played = play_with_seed(manner, &scenario, wanted.seed, Until::Quiet).ok()?;
+        self.0.add(played.skipped_steps as u64);
         Some(Reproduction {
             violation: played
                 .violation

@@ -13,7 +13,7 @@ use sim_tools::ids::NodeId;
 
 use super::aims::{Moment, Role, are_all_in_sync};
 use super::offers::{FaultKind, Menu, Offered, targets, timed};
-use super::plan::{FaultRates, Round, Strike};
+use super::plan::{FaultRates, Round, Strike, StrikeEffect};
 use crate::agenda::Agenda;
 use crate::metadata::replicas_of;
 use crate::processes::{ProcessState, process_state};
@@ -37,7 +37,7 @@ const RESTART: Span = Span::from_s(5);
 /// A fault that the driver has planned.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Injected {
-    /// `None` for a restart by the service manager, and for a delay that no budget counts.
+    /// `None` for a restart by the service manager, and for a delay or a pause that no budget counts.
     pub(crate) kind: Option<FaultKind>,
     /// The event that begins it, and those that end it.
     pub(crate) events: Vec<Event>,
@@ -49,6 +49,20 @@ impl Injected {
         let mut events: Vec<Event> = faults.iter().flat_map(|fault| fault.events.clone()).collect();
         events.sort_by_key(Event::at);
         events
+    }
+
+    /// Returns the node that the service manager starts with it.
+    pub(crate) fn restarts(&self) -> Option<NodeId> {
+        match self.events[..] {
+            [Event::Start { broker, .. }] => Some(broker),
+            _ => None,
+        }
+    }
+
+    /// Returns true if it is a fault of this node or of one of its links.
+    pub(crate) fn hits(&self, node: NodeId) -> bool {
+        let (one, other) = targets(&self.events[0]);
+        self.kind.is_some() && (one == Some(node) || other == Some(node))
     }
 
     fn ends(&self) -> Span {
@@ -286,7 +300,11 @@ impl FaultDriver {
             return None;
         }
 
-        if let Some((traffic, by)) = strike.delays {
+        if strike.effect == StrikeEffect::PauseWrites {
+            let lasts = TimeSpan::from_micros(strike.lasts.as_us());
+            return Some(vec![Event::PauseWrites { lasts, at: None }]);
+        }
+        if let StrikeEffect::Delay(traffic, by) = strike.effect {
             let is_broker = |node: &NodeId| world.config().broker_ids().any(|id| id == *node);
             let any_broker = || {
                 Role::Broker((strike.choice as usize % world.config().brokers.len()) as u8).node(
@@ -304,10 +322,7 @@ impl FaultDriver {
 
         let offers = self.menu.offers(strike.kind?);
         if strike.kind == Some(FaultKind::OfCluster(Fault::Admin)) {
-            let first = self.rounds[0].partition as usize;
-            return offers
-                .get((first + strike.choice as usize) % offers.len().max(1))
-                .cloned();
+            return offers.get(strike.choice as usize % offers.len().max(1)).cloned();
         }
         let replicas = victim.map(|_| replicas_of(world, self.partition)).unwrap_or_default();
         let matters = |node: NodeId| replicas.contains(&node) || world.config().broker_ids().all(|id| id != node);
@@ -331,10 +346,7 @@ impl FaultDriver {
     /// Starts the processes that have ended by themselves, and ends the round when the cluster has recovered.
     fn watch_recovery(&mut self, world: &World<'_>, now: Instant, agenda: &mut Agenda) {
         self.wakes = now + LOOK_AGAIN;
-        let faults = self
-            .of_round()
-            .iter()
-            .filter(|fault| !matches!(fault.events[0], Event::Start { .. }));
+        let faults = self.of_round().iter().filter(|fault| fault.restarts().is_none());
         let deadline = self.begin + faults.map(Injected::ends).max().unwrap_or_default() + RECOVERY_MAX;
         if agenda.has_events() && now < deadline || now < self.faults_end() + LOOK_AGAIN {
             return;

@@ -59,13 +59,30 @@ pub(crate) struct Menu {
 
 impl Menu {
     /// Leaves out the kinds that need a search without a clock.
-    pub(crate) fn new(scenario: &Scenario, kinds: impl Iterator<Item = FaultKind>) -> Self {
+    fn new(scenario: &Scenario, kinds: impl Iterator<Item = FaultKind>) -> Self {
         Self {
             kinds: kinds.filter_map(|kind| Some((kind, kind.offers(scenario)?))).collect(),
             supervised: running(scenario)
                 .filter(|node| !scenario.state.down.contains(node))
                 .collect(),
         }
+    }
+
+    /// Returns the faults of a long run. Each of them ends, so an operator repairs a failed disk before its broker starts.
+    pub(crate) fn of_long_run(scenario: &Scenario, kinds: impl Iterator<Item = FaultKind>) -> Self {
+        let mut menu = Self::new(scenario, kinds);
+        for offered in menu.kinds.iter_mut().flat_map(|(_, offers)| offers) {
+            if let Event::DirFail { broker, at } = offered[0] {
+                let repair = Event::ChangeDirectory {
+                    broker,
+                    directory: None,
+                    change: LogDirChange::Repair,
+                    at,
+                };
+                offered.insert(1, repair);
+            }
+        }
+        menu
     }
 
     /// Returns the kinds for which the seeds of a script draw numbers. The plays of saved searches depend on their order.

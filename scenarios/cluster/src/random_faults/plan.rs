@@ -37,6 +37,14 @@ const AIMS: [Aim; 6] = [
     Aim::Registration,
 ];
 
+const TRAFFICS: [Traffic; 5] = [
+    Traffic::Fetches,
+    Traffic::Metadata,
+    Traffic::IsrChanges,
+    Traffic::Heartbeats,
+    Traffic::Requests,
+];
+
 /// How often faults come in a long run, and which.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultRates {
@@ -45,8 +53,8 @@ pub struct FaultRates {
     pub limits: Vec<FaultLimit>,
     /// Whether each round spares all copies but one: a fault that destroys data then has no other one and no crash beside it.
     pub is_survivable: bool,
-    /// Whether messages may be a little late around a fault, in addition to the faults in `limits`.
-    pub delays_messages: bool,
+    /// Whether messages may be a little late around a fault, and producers may pause, in addition to the faults in `limits`.
+    pub varies_timing: bool,
 }
 
 /// The limits of one kind of fault.
@@ -72,10 +80,9 @@ pub(crate) struct Round {
 /// A planned fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Strike {
-    /// `None` for a delay of messages that no budget counts.
+    /// `None` for a delay of messages or a pause of the writes, which no budget counts.
     pub(super) kind: Option<FaultKind>,
-    /// The messages that it delays, and by how much. Otherwise it is one of the faults that its kind offers.
-    pub(super) delays: Option<(Traffic, Span)>,
+    pub(super) effect: StrikeEffect,
     /// The time since the previous one. Its aim can add to that.
     pub(crate) pause: Span,
     pub(super) aim: Option<Aim>,
@@ -83,6 +90,15 @@ pub(crate) struct Strike {
     /// Selects among the faults that fit the role.
     pub(super) choice: u32,
     pub(super) lasts: Span,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum StrikeEffect {
+    /// One of the faults that its kind offers.
+    Offered,
+    /// These messages are late by this time.
+    Delay(Traffic, Span),
+    PauseWrites,
 }
 
 impl Round {
@@ -114,8 +130,11 @@ impl FaultKind {
 
 /// Draws the rounds of a run of this length, in a cluster with so many brokers.
 pub(crate) fn rounds(rates: &FaultRates, brokers: usize, lasts: Span, seed: u64) -> Vec<Round> {
+    let mut dice = Dice(Stream::new(seed, Purpose::Schedule));
+    let mut of_commands = rates.limits.iter().filter(|limit| limit.kind == ADMIN);
     let mut drawing = Drawing {
-        dice: Dice(Stream::new(seed, Purpose::Schedule)),
+        commands: dice.order_of_commands(of_commands.find_map(|limit| limit.total).unwrap_or(0)),
+        dice,
         rates,
         limits: rates.limits.clone(),
     };
@@ -202,6 +221,17 @@ struct Drawing<'r> {
     rates: &'r FaultRates,
     /// With the totals that are left.
     limits: Vec<FaultLimit>,
+    /// The positions of the operator's commands in the scenario's list. Each happens at most once, and the last comes first.
+    commands: Vec<u32>,
+}
+
+/// What sets one round apart from the others. A loss mostly needs several faults of a few kinds, and other faults get in its way.
+struct Mood {
+    /// The kinds that it leaves out.
+    muted: Vec<FaultKind>,
+    /// One of so many faults has late messages around it, and one of so many follows a pause of the writes. 0 stands for none.
+    delays_one_in: u64,
+    pauses_one_in: u64,
 }
 
 impl Drawing<'_> {
@@ -217,9 +247,12 @@ impl Drawing<'_> {
 
         // Each round ends with a calm, so frequent faults need larger rounds.
         let haste = LEISURELY.as_us().div_ceil(self.rates.every.as_us()).min(8);
+        let mood = self.mood();
         let mut strikes: Vec<Strike> = Vec::new();
         for position in 0..self.dice.0.range(1..=ROUND_MAX * haste) {
-            let Some((kind, left)) = self.kind(&strikes) else { break };
+            let Some((kind, left)) = self.kind(&strikes, &mood) else {
+                break;
+            };
             let aim = match position {
                 _ if self.dice.is_one_in(2) => None,
                 // The other moments come only after a fault.
@@ -229,20 +262,48 @@ impl Drawing<'_> {
             let mut strike = self.dice.strike(kind, aim);
             strike.pause = Span::from_us(strike.pause.as_us() / haste);
             strike.lasts = strike.lasts.min(self.rates.every * 5);
-            // Each command of a list happens at most once, in the order of the list. The seed has chosen the first.
             if let (ADMIN, Some(left)) = (kind, left) {
-                strike.choice = u32::from(u8::MAX - left);
+                strike.choice = self.commands[usize::from(left)];
             }
-            if aim.is_some() && self.rates.delays_messages && self.dice.is_one_in(2) {
+
+            if self.dice.is_one_in(mood.pauses_one_in) {
+                strikes.push(self.dice.pause_of_writes(&mut strike, self.rates.every * 5));
+            }
+            if aim.is_some() && self.dice.is_one_in(mood.delays_one_in) {
                 strikes.push(self.dice.lead_in(&mut strike));
+            }
+            if self.dice.is_one_in(2 * mood.delays_one_in) {
+                strikes.push(self.dice.delay_of_victim(&mut strike));
             }
             strikes.push(strike);
         }
         strikes
     }
 
+    fn mood(&mut self) -> Mood {
+        let muted_one_in = self.dice.one_of(&[0, 2, 4]);
+        let left = self.limits.iter().filter(|limit| limit.total != Some(0));
+        let mut muted: Vec<FaultKind> = left.map(|limit| limit.kind).collect();
+        let kinds = muted.len();
+        muted.retain(|_| self.dice.is_one_in(muted_one_in));
+        if muted.len() == kinds {
+            muted.clear();
+        }
+
+        let (delays_one_in, pauses_one_in) = if self.rates.varies_timing {
+            (self.dice.one_of(&[1, 2, 4]), self.dice.one_of(&[0, 0, 6]))
+        } else {
+            (0, 0)
+        };
+        Mood {
+            muted,
+            delays_one_in,
+            pauses_one_in,
+        }
+    }
+
     /// Draws the kind of the next fault of a round. Also returns how many of its total are left after it.
-    fn kind(&mut self, earlier: &[Strike]) -> Option<(FaultKind, Option<u8>)> {
+    fn kind(&mut self, earlier: &[Strike], mood: &Mood) -> Option<(FaultKind, Option<u8>)> {
         let is_unclean = |kind: FaultKind| kind.destroys_data() || kind == CRASH;
         let is_too_much = |kind: FaultKind| {
             let mut kinds = earlier.iter().filter_map(|strike| strike.kind);
@@ -250,6 +311,7 @@ impl Drawing<'_> {
         };
         let weight = |limit: &FaultLimit| match limit.total {
             Some(0) => 0,
+            _ if mood.muted.contains(&limit.kind) => 0,
             _ if self.rates.is_survivable && is_too_much(limit.kind) => 0,
             _ => limit.kind.weight(),
         };
@@ -277,8 +339,51 @@ impl Drawing<'_> {
 struct Dice(Stream);
 
 impl Dice {
+    /// Returns false for 0.
     fn is_one_in(&mut self, count: u64) -> bool {
-        self.0.below(count) == 0
+        count > 0 && self.0.below(count) == 0
+    }
+
+    /// Draws the order of a list of commands, with the first one at the end. An operator follows the list from some point on, or does not.
+    fn order_of_commands(&mut self, count: u8) -> Vec<u32> {
+        let mut order: Vec<u32> = (0..count.into()).rev().collect();
+        order.rotate_left(self.0.below(u64::from(count).max(1)) as usize);
+        if self.is_one_in(2) {
+            for last in 1..order.len() {
+                order.swap(last, self.0.below(last as u64 + 1) as usize);
+            }
+        }
+        order
+    }
+
+    /// Returns a pause of the writes before a fault. It takes over the pause of that fault.
+    ///
+    /// Steady writes hide what goes wrong only in an idle partition, such as an epoch without records, or a wait that only the next write ends.
+    fn pause_of_writes(&mut self, strike: &mut Strike, longest: Span) -> Strike {
+        let aim = strike.aim.take_if(|aim| *aim == Aim::Acknowledgement);
+        Strike {
+            kind: None,
+            effect: StrikeEffect::PauseWrites,
+            pause: std::mem::replace(&mut strike.pause, Span::from_ms(1)),
+            aim,
+            role: Role::Any,
+            choice: self.number(),
+            lasts: self.time(&LASTS_MS[1..]).min(longest),
+        }
+    }
+
+    /// Returns a short delay of one kind of messages of the node that a fault hits, which then acts on outdated knowledge. It takes over
+    /// the pause of that fault.
+    fn delay_of_victim(&mut self, strike: &mut Strike) -> Strike {
+        Strike {
+            kind: None,
+            effect: StrikeEffect::Delay(self.one_of(&TRAFFICS[..4]), self.up_to(FREE_DELAY_MAX)),
+            pause: std::mem::replace(&mut strike.pause, Span::from_ms(1)),
+            aim: None,
+            role: strike.role,
+            choice: 0,
+            lasts: strike.lasts + Span::from_s(2),
+        }
     }
 
     fn one_of<T: Copy>(&mut self, items: &[T]) -> T {
@@ -330,7 +435,7 @@ impl Dice {
         };
         let mut strike = Strike {
             kind: Some(kind),
-            delays: None,
+            effect: StrikeEffect::Offered,
             pause: self.time(&PAUSES_MS),
             aim,
             role: self.one_of(&roles),
@@ -339,17 +444,10 @@ impl Dice {
         };
 
         if kind == LATE && !self.is_one_in(4) {
-            let all = [
-                Traffic::Fetches,
-                Traffic::Metadata,
-                Traffic::IsrChanges,
-                Traffic::Heartbeats,
-                Traffic::Requests,
-            ];
-            strike.delays = Some((self.one_of(&all), self.time(&DELAYS_MS)));
+            strike.effect = StrikeEffect::Delay(self.one_of(&TRAFFICS), self.time(&DELAYS_MS));
         } else if kind == TIMEOUT {
             strike.lasts = Span::from_s(self.0.range(10..=40));
-            strike.delays = Some((self.one_of(&[Traffic::Fetches, Traffic::Heartbeats]), strike.lasts));
+            strike.effect = StrikeEffect::Delay(self.one_of(&[Traffic::Fetches, Traffic::Heartbeats]), strike.lasts);
         }
         strike
     }
@@ -366,7 +464,7 @@ impl Dice {
         let delay = self.up_to(FREE_DELAY_MAX);
         Strike {
             kind: None,
-            delays: Some((traffic, delay)),
+            effect: StrikeEffect::Delay(traffic, delay),
             pause: std::mem::replace(&mut strike.pause, Span::from_ms(1)),
             aim: None,
             role: if strike.aim == Some(Aim::Acknowledgement) {

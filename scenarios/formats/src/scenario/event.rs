@@ -114,6 +114,14 @@ pub enum Event {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         at: Option<TimeSpan>,
     },
+    /// Lets the producers in `clients` send no new record for some time. Example: `PauseWrites(lasts: "10s")`.
+    PauseWrites {
+        /// The time after which they go on.
+        lasts: TimeSpan,
+        /// Earliest virtual time.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        at: Option<TimeSpan>,
+    },
     /// Waits until the state of the cluster no longer changes. Example: `Settle(label: "failed-over")`.
     Settle {
         /// Label for the moment after this event.
@@ -642,6 +650,7 @@ macro_rules! time_of {
                     | Event::Reset { at, .. }
                     | Event::SlowLink { at, .. }
                     | Event::SlowMessages { at, .. }
+                    | Event::PauseWrites { at, .. }
                     | Event::Settle { at, .. }
                     | Event::Elect { at, .. }
                     | Event::AlterConfig { at, .. }

@@ -83,6 +83,11 @@ pub const EVENTS: &[(&str, &str, &str)] = &[
         "Adds latency to Fetches, Metadata, IsrChanges, Heartbeats or Requests",
     ),
     (
+        "PauseWrites",
+        r#"PauseWrites(lasts: "10s")"#,
+        "The producers in `clients` send no new record for this time",
+    ),
+    (
         "SlowDisk",
         r#"SlowDisk(broker: 1, lasts: "5s")"#,
         "The disk stalls for this time, or until the broker starts again",

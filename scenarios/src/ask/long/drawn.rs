@@ -84,7 +84,7 @@ fn cluster(release: &Scenario, dice: &mut Stream) -> Scenario {
     let mut topic = Topic::new(TOPIC, [[0; 0]; 0]).with("min.insync.replicas", minimum);
     (topic.assignment, topic.replication) = (None, Some(replication));
     topic.partitions = Some(one_of(dice, &[1, 1, 2, 3, 3, 6, 12, 30]));
-    scenario.topics = vec![topic];
+    scenario.topics = vec![with_cleanup(topic, dice)];
 
     scenario.settings = settings(&scenario.control, dice);
     let micros = |micros| TimeSpan::from_micros(micros);
@@ -93,6 +93,27 @@ fn cluster(release: &Scenario, dice: &mut Stream) -> Scenario {
         jitter: Some(micros(one_of(dice, &[100, 1_000, 5_000]))),
     });
     scenario
+}
+
+/// Lets some topics roll their segments often, so that Kafka's own retention or its compaction has work to do.
+fn with_cleanup(topic: Topic, dice: &mut Stream) -> Topic {
+    let Some(policy) = one_of(
+        dice,
+        &[
+            None,
+            None,
+            None,
+            Some("delete"),
+            Some("compact"),
+            Some("compact,delete"),
+        ],
+    ) else {
+        return topic;
+    };
+    topic
+        .with("cleanup.policy", policy)
+        .with("segment.ms", 60_000)
+        .with("retention.ms", 180_000)
 }
 
 fn control(release: &Scenario, dice: &mut Stream) -> Control {

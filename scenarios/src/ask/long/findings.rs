@@ -7,6 +7,7 @@ use models::config::TimeModel;
 use sim_core::words::{counted, prose_list};
 use sim_formats::build::span;
 use sim_formats::scenario::schema::{FailOn, Scenario};
+use sim_formats::trace::TraceFile;
 
 use super::coverage::time_in_words;
 use super::{Coverage, Finding, LongRuns, RunSummary};
@@ -31,6 +32,8 @@ pub struct LongFindings {
     pub findings: Vec<Finding>,
     /// The position of the finding that decides the verdict. `None` if the user accepts all of them.
     pub told: Option<usize>,
+    /// For a single run without damage, a trace from which `sim report` draws it.
+    pub clean_trace: Option<TraceFile>,
     /// The clusters and the runs in words.
     clusters: (&'static str, String),
     extent: String,
@@ -73,14 +76,17 @@ impl LongFindings {
             runs,
             findings,
             told,
+            clean_trace: None,
             extent,
         }
     }
 
-    /// Returns the short form. `again` returns the command that repeats the run of a seed, and `closing` follows a failure.
+    /// Returns the short form. `again` returns the command that repeats the run of a seed, and `closing` has commands for the saved files.
     pub fn lines(&self, again: &dyn Fn(u64) -> String, mut closing: Vec<Line>) -> Vec<Line> {
         let Some(finding) = self.told.map(|position| &self.findings[position]) else {
-            return self.lines_without_damage(again);
+            let mut lines = self.lines_without_damage(again);
+            lines.append(&mut closing);
+            return lines;
         };
         closing.push(Line::Whole("again", again(finding.seed)));
         closing.extend(self.accepted_lines(again, self.accepted_lines_max()));

@@ -79,8 +79,11 @@ impl LongRuns {
         runs.retain(|run| run.summary.steps > 0);
 
         let summaries = runs.iter().map(|run| run.summary.clone()).collect();
+        let clean_trace = runs.first_mut().and_then(|run| run.trace.take());
         let findings = runs.into_iter().flat_map(|run| run.findings).collect();
-        Ok(LongFindings::new(self, summaries, findings, host))
+        let mut findings = LongFindings::new(self, summaries, findings, host);
+        findings.clean_trace = clean_trace;
+        Ok(findings)
     }
 
     /// Returns the answer for the runs of all parts. It repeats the first run with each kind of damage.

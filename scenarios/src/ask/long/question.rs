@@ -61,6 +61,10 @@ impl LongRuns {
         }
     }
 
+    pub(super) fn has_one_run(&self) -> bool {
+        self.seeds == 1 && self.scenarios.len() == 1
+    }
+
     /// Returns the seed and the scenario of the run with this number.
     pub(super) fn run_at(&self, number: u64) -> (u64, &Scenario) {
         let count = self.scenarios.len() as u64;

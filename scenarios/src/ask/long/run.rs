@@ -90,6 +90,8 @@ pub(super) struct Run {
     pub(super) summary: RunSummary,
     /// The first one of each kind.
     pub(super) findings: Vec<Finding>,
+    /// A trace for its drawing, if it is the only run of its question and has had no damage.
+    pub(super) trace: Option<TraceFile>,
 }
 
 impl Run {
@@ -106,6 +108,7 @@ impl Run {
         let mut run = Self {
             summary: RunSummary::new(number, seed, &scenario),
             findings: Vec::new(),
+            trace: None,
         };
         let is_stopped = || is_needless() || host.stop().is_some();
         // A deadline does not end the shrinking, because only a short run tells its cause.
@@ -128,8 +131,14 @@ impl Run {
             left = left.saturating_sub(leg.time.max(LEG_MIN));
 
             let reproduction = long_run.reproduction(&leg, question.shrinks, &is_interrupted);
-            let Some(reproduction) = reproduction.filter(|_| !is_needless()) else {
+            if is_needless() {
+                break;
+            }
+            let Some(reproduction) = reproduction else {
                 run.summary.is_complete = matches!(leg.ended, Ended::Quiet | Ended::Restless);
+                if run.summary.is_complete && leg_number == 0 && question.has_one_run() {
+                    run.trace = Some(long_run.trace_of_end(&leg)?);
+                }
                 break;
             };
             let finding = Finding::of(reproduction, seed, Span::from_us(run.summary.micros))?;

@@ -148,7 +148,7 @@ fn faults(question: &LongRuns, scenario: &mut Scenario, usual: Span, dice: &mut 
         every,
         limits,
         is_survivable: is_drawn,
-        delays_messages: !question.at_once.contains(&(LATE, 0)),
+        varies_timing: !question.at_once.contains(&(LATE, 0)),
     })
 }
 

@@ -139,6 +139,7 @@ fn words(scenario: &Scenario, event: &Event) -> String {
             format!("{} are on time again", of.of(*broker))
         }
         Event::SlowMessages { broker, of, by, .. } => format!("{} begin to be {by} late", of.of(*broker)),
+        Event::PauseWrites { lasts, .. } => format!("the producers send nothing new for {lasts}"),
         Event::SlowDisk {
             broker,
             lasts: Some(lasts),

@@ -52,7 +52,8 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
 /// Returns true if the script need not wait for an event.
 fn is_possible(event: &Event) -> bool {
     match event {
-        Event::Consume { .. } | Event::ChangeConsumer { .. } | Event::SlowMessages { .. } => true,
+        Event::Consume { .. } | Event::ChangeConsumer { .. } => true,
+        Event::SlowMessages { .. } | Event::PauseWrites { .. } => true,
         Event::Start {
             disk: Disk::OtherCluster,
             ..

@@ -52,6 +52,7 @@ pub(super) fn references(judge: &Judge<'_>, event: &Event, path: &Path, findings
         Event::DirFail { broker: id, .. } => findings.extend(broker("fails the log directory of", *id)),
         Event::FullDisk { broker: id, .. } => findings.extend(broker("fills the disk of", *id)),
         Event::SlowDisk { broker: id, .. } => findings.extend(broker("slows the disk of", *id)),
+        Event::PauseWrites { .. } => {}
         Event::SlowMessages { broker: id, .. } => {
             findings.extend(id.and_then(|id| broker("slows the messages of", id)))
         }
