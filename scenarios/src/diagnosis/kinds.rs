@@ -17,7 +17,7 @@ use crate::diagnosis::roles::{Roles, written_partitions};
 
 /// Up to this size, random faults meet the replicas of one partition often enough.
 const BROKERS_MAX: usize = 5;
-const PARTITIONS_MAX: usize = 8;
+pub(crate) const PARTITIONS_MAX: usize = 8;
 /// No known bug needs more records.
 const RECORDS_MAX: u32 = 4;
 

@@ -27,6 +27,7 @@ use super::question::{Exhaustive, refuse_ignored_fields};
 use super::search::{Findings, Search};
 use super::{Question, by_kind, release};
 use crate::diagnosis::answer::{Doubt, Exit, Extent};
+use crate::diagnosis::kinds::PARTITIONS_MAX;
 pub use checked::Checked;
 pub use loss::UncheckedLoss;
 pub use outcome::{AcceptedLoss, Cycles, SearchOutcome, SymbolicExtent};
@@ -37,6 +38,10 @@ pub use verdict::{Verdict, Verdicts};
 
 /// Maximum number of properties of one search, because a set of them has 32 bits.
 const PROPERTIES_MAX: usize = 32;
+
+/// The work on a large cluster with faults, unless the user gives a time. It takes some seconds, in which the random runs beside it can
+/// find a bug that needs several partitions. A proof is out of reach, because each partition multiplies its time by about six.
+const WORK_ON_LARGE_CLUSTER: u64 = 30_000_000;
 
 /// Searches every order of events within the faults of a scenario, as `sim check` does.
 ///
@@ -57,9 +62,17 @@ fn check_by_kind(question: &Question, host: &dyn Host) -> Result<Findings<Checke
         let is_decided = of_kinds.answer.failing().is_some();
         let is_hopeless = built.config.partitions.len() > by_kind::PARTITIONS_SEARCHED_MAX || host.stop().is_some();
         if !is_decided && !is_hopeless {
-            let mut of_whole = check_whole(question, host)?;
-            of_whole.answer.include(of_kinds.answer);
-            return Ok(Findings::new(of_whole.answer, of_whole.details));
+            let has_many_partitions = built.config.partitions.len() > PARTITIONS_MAX;
+            let has_faults = question.scenario.faults.listed().next().is_some();
+            let is_limited = has_many_partitions && has_faults && host.time_left().is_none();
+            let mut of_whole = check_within(question, host, is_limited.then_some(WORK_ON_LARGE_CLUSTER))?;
+            let is_unfinished = matches!(of_whole.answer.extent, Extent::Inconclusive(..));
+            if !has_many_partitions || !is_unfinished || of_whole.answer.failing().is_some() {
+                of_whole.answer.include(of_kinds.answer);
+                return Ok(Findings::new(of_whole.answer, of_whole.details));
+            }
+            of_kinds.answer.is_interrupted |= of_whole.answer.is_interrupted;
+            of_kinds.answer.include(of_whole.answer);
         }
         if let Extent::AllStates(_) = of_kinds.answer.extent {
             let why = "all states of single partitions were searched, but not those of the whole cluster";
@@ -72,6 +85,11 @@ fn check_by_kind(question: &Question, host: &dyn Host) -> Result<Findings<Checke
 }
 
 fn check_whole(question: &Question, host: &dyn Host) -> Result<Findings<Checked>, Refusal> {
+    check_within(question, host, None)
+}
+
+/// Searches the whole cluster. `work_max` limits a symbolic search.
+fn check_within(question: &Question, host: &dyn Host, work_max: Option<u64>) -> Result<Findings<Checked>, Refusal> {
     let built = setup(question)?;
     let is_overdue = || host.stop() >= Some(Stop::Overdue);
     let search = Search::new(question, &built, host, &is_overdue);
@@ -79,7 +97,7 @@ fn check_whole(question: &Question, host: &dyn Host) -> Result<Findings<Checked>
     // What the settings allow violates no property, and a short search finds it before the long one begins.
     let announce = |outcome: &_| search.announce(outcome);
     let mut short_searches = ShortSearches::begin(&search, &announce);
-    let mut outcome = search_all_states(&search, &mut short_searches)?;
+    let mut outcome = search_all_states(&search, &mut short_searches, work_max)?;
     // A known bug must not hide a new one, so the search goes on with its fix.
     let past_known = PastKnown::search(&search, &mut outcome)?;
     let unchecked_loss = match &outcome.accepted_loss {
@@ -139,7 +157,11 @@ pub fn setup(question: &Question) -> Result<ClusterSetup, Refusal> {
 }
 
 /// Searches all states with the engine that the question needs, and then the cycles.
-fn search_all_states(search: &Search<'_>, short_searches: &mut ShortSearches<'_>) -> Result<SearchOutcome, Refusal> {
+fn search_all_states(
+    search: &Search<'_>,
+    short_searches: &mut ShortSearches<'_>,
+    work_max: Option<u64>,
+) -> Result<SearchOutcome, Refusal> {
     let options = &search.question.exhaustive;
     let cluster = &options.cluster(search.built);
     let mut losses = loss::unselected(&search.question.scenario);
@@ -150,7 +172,7 @@ fn search_all_states(search: &Search<'_>, short_searches: &mut ShortSearches<'_>
     } else {
         let mut others = short_searches.open_properties();
         others.truncate(PROPERTIES_MAX - cluster.property_count() - losses.len());
-        symbolic::search(search, cluster, &losses, &others, &mut || {
+        symbolic::search(search, cluster, &losses, &others, work_max, &mut || {
             short_searches.known_violation()
         })?
     };

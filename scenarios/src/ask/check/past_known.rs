@@ -99,7 +99,7 @@ impl PastKnown {
 fn search_all_states(search: &Search<'_>, remaining: &mut Remaining, searched: &mut Searched) -> Result<(), Refusal> {
     while matches!(searched.coverage, Some(Coverage::Events(_))) && !searched.is_reduced() {
         let built = remaining.built();
-        let outcome = symbolic::search(search, &built.question(), &[], &[], &mut || {
+        let outcome = symbolic::search(search, &built.question(), &[], &[], None, &mut || {
             std::ops::ControlFlow::Continue(())
         })?;
         let found = match (&outcome.report.verdict, outcome.cycles) {

@@ -35,11 +35,13 @@ pub(super) fn search(
     cluster: &Cluster<'_>,
     losses: &[Registered<Kafka>],
     others: &[Registered<Kafka>],
+    work_max: Option<u64>,
     shortcut: Shortcut<'_>,
 ) -> Result<SearchOutcome, Refusal> {
     let mut monitor = Monitor::begin(search.host);
     let options = ExactOptions {
         tolerated: [losses, others].concat(),
+        max_work: work_max,
         ..options(search.question)
     };
     let mut announce = |states: u128| {
