@@ -61,6 +61,82 @@ fn a_clean_run_has_the_rate_and_the_kinds_that_the_user_gave() {
 }
 
 #[test]
+fn a_single_clean_run_can_be_drawn() {
+    let folder = folder();
+    let ran = folder.line("explore safe.ron --for 2min --rate 2 --every 10s --at-once stop=1");
+    let report = command(&ran.stdout, "draw it");
+    assert_eq!(folder.line(&format!("{report} --out page.html")).code, 0);
+    assert!(folder.read("page.html").contains(r#""named_faults":["#));
+}
+
+#[test]
+fn a_failed_disk_is_repaired_so_that_the_writes_go_on() {
+    let line = "explore safe.ron --for 20min --rate 2 --every 1min --at-once dir-fail=1,late=0 --fail-on new";
+    let answer = json(&folder(), line, 0);
+    assert!(answer["faults"]["dir-fail"].as_u64() > Some(8), "{answer}");
+    assert!(answer["acknowledged"].as_u64() > Some(1_500), "{answer}");
+}
+
+#[test]
+fn producers_send_nothing_while_the_writes_are_paused() {
+    let folder = Folder::new();
+    let script = r#"script: [Wait("50ms"), PauseWrites(lasts: "7s"), Settle()], topics"#;
+    folder.write("pause.ron", SAFE.replace("topics", script));
+    let journal = folder.line("run pause.ron").stdout;
+    let last = journal
+        .lines()
+        .rfind(|line| line.contains("acknowledged at"))
+        .expect(&journal);
+    assert!(last.contains(" 7.1"), "{journal}");
+}
+
+#[test]
+fn a_message_that_is_still_late_at_the_end_of_a_load_arrives() {
+    let folder = Folder::new();
+    let fields = r#"script: [Wait("1s")], load: (rate: 1, lasts: "10s"),
+    meanwhile: [SlowMessages(of: Fetches, by: "60s", at: "5s"), SlowMessages(of: Fetches, by: "0s", at: "7s")], topics"#;
+    folder.write("late.ron", SAFE.replace("topics", fields));
+    let ran = folder.line("run late.ron");
+    assert!(ran.code == 0 && ran.stdout.contains("isr 1 -> "), "{}", ran.stdout);
+}
+
+#[test]
+fn a_group_is_not_stuck_while_its_coordinator_cannot_write() {
+    let folder = Folder::new();
+    let scenario = r#"(
+    name: "group", release: "zk-3.9", control: ZooKeeper(ensemble: 3), brokers: [1, 2, 3],
+    settings: {"min.insync.replicas": 2, "offsets.topic.num.partitions": 1},
+    topics: [(name: "t", partitions: 2, replication: 3)],
+    script: [
+        Consume(consumer: "a", group: "g", topics: ["t"]), Consume(consumer: "b", group: "g", topics: ["t"]),
+        Wait("10s"), Stop(broker: 2, how: Clean), Stop(broker: 3, how: Clean), Wait("10s"),
+        ChangeConsumer(consumer: "a", change: Kill), Wait("60s"),
+    ],
+)"#;
+    folder.write("group.ron", scenario);
+    let ran = folder.line("run group.ron");
+    assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
+}
+
+#[test]
+#[ignore = "slow"]
+fn a_check_of_ten_partitions_ends_by_itself() {
+    let folder = Folder::new();
+    let scenario = r#"(
+    name: "ten", control: Kraft(controllers: [101]), brokers: [1, 2, 3], faults: (crash: 1),
+    topics: [(name: "t", partitions: 10, replication: 3, config: {"min.insync.replicas": 2})],
+    clients: [Producer(id: "p", topic: "t", records: 2)],
+)"#;
+    folder.write("ten.ron", scenario);
+    let ran = folder.line("check ten.ron");
+    assert!(
+        ran.code == 3 && ran.stdout.contains("all states of single partitions"),
+        "{}",
+        ran.stdout
+    );
+}
+
+#[test]
 fn the_faults_of_a_budget_are_totals() {
     let answer = json(
         &folder(),

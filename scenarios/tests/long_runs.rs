@@ -1,16 +1,23 @@
-//! Tests that the checks of a step's changes agree with checks of the whole state, and that a saved scenario repeats its long run.
+//! Tests of long runs below the command: their checks agree with those of whole states, a saved scenario repeats them, and their state stays small.
 
 use std::collections::BTreeMap;
 
 use checker::watch::{Checked, Violation};
+use models::config::TimeModel;
+use models::metadata::{Cluster, Record};
+use models::replication::Reader;
+use models::state::raft_host::MERGED_MIN;
+use models::state::slots::{Slot, Value};
 use models::terms::faults::Fault;
+use models::terms::ids::{Offset, Partition, TopicIndex};
+use models::world::authority;
 use sim_cluster::play::{LongRun, Options, Played, play};
 use sim_cluster::random_faults::{FaultKind, FaultLimit, FaultRates};
 use sim_core::trace::perform;
 use sim_core::{Scratch, Span};
-use sim_formats::build::names;
+use sim_formats::build::{build, names};
 use sim_formats::scenario::load::load;
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{Load, Scenario};
 
 use crate::sample::sample;
 
@@ -132,4 +139,73 @@ fn they_agree_in_a_thousand_runs() {
     let violating = seeds.iter().filter(|seed| check_agreement(**seed)).count();
     println!("{violating} of {} runs have a violation", seeds.len());
     assert!(5 * violating >= seeds.len(), "{violating}");
+}
+
+#[test]
+fn the_metadata_log_stays_short() {
+    let scenario = scenario(0).under_load(Load {
+        rate: 1,
+        lasts: "25min".parse().unwrap(),
+        retained: Some(40),
+    });
+    let stop = FaultLimit {
+        kind: FaultKind::OfCluster(Fault::Stop),
+        at_once: 2,
+        total: None,
+    };
+    let rates = FaultRates {
+        every: Span::from_s(3),
+        limits: vec![stop],
+        is_survivable: true,
+        varies_timing: false,
+    };
+    let run = LongRun::new(scenario, &rates, 0);
+    let leg = run.play(&|| false, &|_| ()).unwrap();
+    let played = play(&run.scenario_of(&leg), &Options::default(), None).unwrap();
+    assert_eq!(played.violation, None);
+
+    let mut logs = 0;
+    for value in &played.values {
+        let (kept, end) = match value {
+            Value::RaftManager(manager) => (manager.log.entries().len(), manager.log.end()),
+            Value::Committed(committed) => (committed.ledger.committed.len(), committed.ledger.end()),
+            _ => continue,
+        };
+        assert!(
+            kept < 2 * MERGED_MIN && end.0 as usize > 2 * MERGED_MIN,
+            "{kept} of {end}"
+        );
+        logs += 1;
+    }
+    assert_eq!(logs, 7);
+}
+
+/// Its coordinators read metadata before it registers. As a follower without records, it would tell a consumer to reset its position.
+#[test]
+fn an_elected_leader_answers_no_consumer_before_it_has_registered() {
+    let built = build(&scenario(0), Some(TimeModel::Clock)).unwrap();
+    let (mut world, partition) = (built.initial(), Partition(0));
+    let known = authority(&world).clone();
+    let mut state = known.partition(partition).unwrap().clone();
+    let follower = state.replicas[1];
+    state.leader = Some(follower);
+
+    let mut answer_with = |records: &[Record]| {
+        let mut image = world.get(Slot::Image(follower)).clone();
+        let Value::Image(metadata) = &mut image else {
+            unreachable!("the slot has an image")
+        };
+        metadata.0 = Cluster::empty(&built.config);
+        records.iter().for_each(|record| metadata.0.apply(record));
+        world.set(world.index(Slot::Image(follower)), image);
+        let reader = Reader::of(&world, follower, partition).unwrap();
+        reader.fetch(None, Offset::ZERO..Offset(1)).map(drop)
+    };
+    let records = [
+        Record::Topic(TopicIndex(0), *known.topic(TopicIndex(0)).unwrap()),
+        Record::Partition(partition, state),
+        Record::Broker(follower, known.broker(follower).unwrap().to_owned()),
+    ];
+    assert!(answer_with(&records[..2]).is_err());
+    assert_eq!(answer_with(&records), Ok(()));
 }

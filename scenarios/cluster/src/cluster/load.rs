@@ -61,6 +61,11 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
         self.workload.end_load();
         let timed = &self.simulation.core.timed;
         self.simulation.quiescence = Quiescence::new(Some(SettleDetector::of(timed)), timed.now());
+        // A delay that has ended can have left messages in flight for longer than any timer runs.
+        let lanes = timed.world.slots().iter();
+        for arrival in lanes.filter_map(|lane| timed.last_arrival(*lane)) {
+            self.simulation.quiescence.expect_arrival(arrival);
+        }
         self.simulation
             .random_faults
             .iter_mut()

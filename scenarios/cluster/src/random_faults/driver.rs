@@ -11,7 +11,7 @@ use sim_formats::scenario::event::{Disk, Event, Traffic};
 use sim_text::input::time_span::TimeSpan;
 use sim_tools::ids::NodeId;
 
-use super::aims::{Moment, Role, are_all_in_sync};
+use super::aims::{Aim, Moment, Role, are_all_in_sync};
 use super::offers::{FaultKind, Menu, Offered, targets, timed};
 use super::plan::{FaultRates, Round, Strike, StrikeEffect};
 use crate::agenda::Agenda;
@@ -27,6 +27,9 @@ const LOOK_AGAIN: Span = Span::from_ms(250);
 
 /// A fault waits so long for its moment after the end of all others, and then comes without it.
 const PATIENCE: Span = Span::from_s(3);
+
+/// The same for the return of the last replica to the ISR. A broker that has crashed registers only after its session has ended.
+const CATCHING_UP: Span = Span::from_s(12);
 
 /// A round ends so long after its last fault, even if a replica is still out of sync.
 const RECOVERY_MAX: Span = Span::from_s(90);
@@ -248,6 +251,7 @@ impl FaultDriver {
         // A script can have long idle times before the step that matters.
         let patience = if self.rates.is_some() { PATIENCE } else { RECOVERY_MAX };
         match self.strike(position).aim {
+            Some(Aim::AllInSync) => self.faults_end().max(now) + CATCHING_UP,
             Some(_) => self.faults_end().max(now) + patience,
             None => now,
         }

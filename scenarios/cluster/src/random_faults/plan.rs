@@ -229,6 +229,10 @@ struct Drawing<'r> {
 struct Mood {
     /// The kinds that it leaves out.
     muted: Vec<FaultKind>,
+    /// The moment that most of its aimed faults wait for.
+    favourite: Option<Aim>,
+    /// Whether each fault that waits for a moment hits the leader.
+    chases_leader: bool,
     /// One of so many faults has late messages around it, and one of so many follows a pause of the writes. 0 stands for none.
     delays_one_in: u64,
     pauses_one_in: u64,
@@ -249,17 +253,15 @@ impl Drawing<'_> {
         let haste = LEISURELY.as_us().div_ceil(self.rates.every.as_us()).min(8);
         let mood = self.mood();
         let mut strikes: Vec<Strike> = Vec::new();
-        for position in 0..self.dice.0.range(1..=ROUND_MAX * haste) {
+        for position in 0..self.size(haste) {
             let Some((kind, left)) = self.kind(&strikes, &mood) else {
                 break;
             };
-            let aim = match position {
-                _ if self.dice.is_one_in(2) => None,
-                // The other moments come only after a fault.
-                0 => Some(Aim::Acknowledgement),
-                _ => Some(self.dice.one_of(&AIMS)),
-            };
+            let aim = self.aim(position, &mood);
             let mut strike = self.dice.strike(kind, aim);
+            if mood.chases_leader && aim.is_some() {
+                strike.role = Role::Leader;
+            }
             strike.pause = Span::from_us(strike.pause.as_us() / haste);
             strike.lasts = strike.lasts.min(self.rates.every * 5);
             if let (ADMIN, Some(left)) = (kind, left) {
@@ -280,12 +282,37 @@ impl Drawing<'_> {
         strikes
     }
 
+    /// Draws the number of faults in a round.
+    fn size(&mut self, haste: u64) -> u64 {
+        // A single round could spend all totals, and its later faults would repair what the first ones have broken.
+        let has_totals = self.limits.iter().all(|limit| limit.total.is_some());
+        let haste = if has_totals {
+            self.dice.0.range(1..=haste.min(2))
+        } else {
+            haste
+        };
+        self.dice.0.range(1..=ROUND_MAX * haste)
+    }
+
+    /// Draws the moment for the fault at this position of a round.
+    fn aim(&mut self, position: u64, mood: &Mood) -> Option<Aim> {
+        if position == 0 {
+            // The other moments come only after a fault.
+            return self.dice.is_one_in(2).then_some(Aim::Acknowledgement);
+        }
+        if mood.favourite.is_some() && self.dice.is_one_in(2) {
+            return mood.favourite;
+        }
+        let any = self.dice.one_of(&AIMS);
+        self.dice.one_of(&[None, Some(any)])
+    }
+
     fn mood(&mut self) -> Mood {
-        let muted_one_in = self.dice.one_of(&[0, 2, 4]);
+        let kept_one_in = self.dice.one_of(&[1, 1, 2, 3]);
         let left = self.limits.iter().filter(|limit| limit.total != Some(0));
         let mut muted: Vec<FaultKind> = left.map(|limit| limit.kind).collect();
         let kinds = muted.len();
-        muted.retain(|_| self.dice.is_one_in(muted_one_in));
+        muted.retain(|_| !self.dice.is_one_in(kept_one_in));
         if muted.len() == kinds {
             muted.clear();
         }
@@ -295,8 +322,11 @@ impl Drawing<'_> {
         } else {
             (0, 0)
         };
+        let any = self.dice.one_of(&AIMS);
         Mood {
             muted,
+            favourite: self.dice.one_of(&[None, Some(any), Some(Aim::AllInSync)]),
+            chases_leader: self.dice.is_one_in(3),
             delays_one_in,
             pauses_one_in,
         }
