@@ -25,8 +25,9 @@ const PAUSES_MS: [u64; 5] = [10, 1_000, 3_000, 12_000, 20_000];
 const LASTS_MS: [u64; 5] = [500, 3_000, 12_000, 25_000, 50_000];
 const DELAYS_MS: [u64; 4] = [50, 500, 4_000, 20_000];
 
-/// The longest delay of messages that no budget counts. It is far below all timeouts.
+/// The longest delays of messages that no budget counts. They are below the usual timeouts, and the longer one can outlast a restart.
 const FREE_DELAY_MAX: Span = Span::from_ms(500);
+const RARE_FREE_DELAY_MAX: Span = Span::from_s(3);
 
 const AIMS: [Aim; 6] = [
     Aim::Acknowledgement,
@@ -203,7 +204,7 @@ pub(crate) fn aimed_round(
         if is_first || !dice.is_one_in(4) {
             strikes.push(Strike {
                 lasts,
-                ..dice.lead_in(&mut strike)
+                ..dice.lead_in(&mut strike, FREE_DELAY_MAX)
             });
         }
         strikes.push(strike);
@@ -236,6 +237,7 @@ struct Mood {
     /// One of so many faults has late messages around it, and one of so many follows a pause of the writes. 0 stands for none.
     delays_one_in: u64,
     pauses_one_in: u64,
+    delay_max: Span,
 }
 
 impl Drawing<'_> {
@@ -272,10 +274,10 @@ impl Drawing<'_> {
                 strikes.push(self.dice.pause_of_writes(&mut strike, self.rates.every * 5));
             }
             if aim.is_some() && self.dice.is_one_in(mood.delays_one_in) {
-                strikes.push(self.dice.lead_in(&mut strike));
+                strikes.push(self.dice.lead_in(&mut strike, mood.delay_max));
             }
             if self.dice.is_one_in(2 * mood.delays_one_in) {
-                strikes.push(self.dice.delay_of_victim(&mut strike));
+                strikes.push(self.dice.delay_of_victim(&mut strike, mood.delay_max));
             }
             strikes.push(strike);
         }
@@ -329,6 +331,7 @@ impl Drawing<'_> {
             chases_leader: self.dice.is_one_in(3),
             delays_one_in,
             pauses_one_in,
+            delay_max: self.dice.one_of(&[FREE_DELAY_MAX, FREE_DELAY_MAX, RARE_FREE_DELAY_MAX]),
         }
     }
 
@@ -404,10 +407,10 @@ impl Dice {
 
     /// Returns a short delay of one kind of messages of the node that a fault hits, which then acts on outdated knowledge. It takes over
     /// the pause of that fault.
-    fn delay_of_victim(&mut self, strike: &mut Strike) -> Strike {
+    fn delay_of_victim(&mut self, strike: &mut Strike, longest: Span) -> Strike {
         Strike {
             kind: None,
-            effect: StrikeEffect::Delay(self.one_of(&TRAFFICS[..4]), self.up_to(FREE_DELAY_MAX)),
+            effect: StrikeEffect::Delay(self.one_of(&TRAFFICS[..4]), self.up_to(longest)),
             pause: std::mem::replace(&mut strike.pause, Span::from_ms(1)),
             aim: None,
             role: strike.role,
@@ -485,13 +488,13 @@ impl Dice {
     /// Returns a short delay of the messages that are in flight at the moment of an aimed fault. It takes over the pause of that fault.
     ///
     /// Otherwise all messages are about equally fast, and so the followers have a record as soon as its producer has the response.
-    fn lead_in(&mut self, strike: &mut Strike) -> Strike {
+    fn lead_in(&mut self, strike: &mut Strike, longest: Span) -> Strike {
         let traffic = match strike.aim {
             Some(Aim::Acknowledgement | Aim::Truncation) => Traffic::Fetches,
             Some(Aim::IsrProposal) => self.one_of(&[Traffic::IsrChanges, Traffic::Metadata]),
             _ => self.one_of(&[Traffic::Fetches, Traffic::Metadata, Traffic::IsrChanges]),
         };
-        let delay = self.up_to(FREE_DELAY_MAX);
+        let delay = self.up_to(longest);
         Strike {
             kind: None,
             effect: StrikeEffect::Delay(traffic, delay),
