@@ -49,7 +49,8 @@ def records(size: int) -> tuple[str, list[str]]:
 def partitions(size: int) -> tuple[str, list[str]]:
     """Returns an input with a crash among many partitions."""
     script = 'Wait("1s"), Stop(broker: 1, how: Kill), Wait("12s"), Start(broker: 1), Settle()'
-    return scenario(f"{producer(100 * size)}, {READER}", script, partitions=20 * size), [TRACE[0], "replay s.trace.ron", "explain s.trace.ron --message m1", TRACE[2]]
+    commands = [TRACE[0], "replay s.trace.ron", "explain s.trace.ron --message m1", TRACE[2]]
+    return scenario(f"{producer(100 * size)}, {READER}", script, partitions=20 * size), commands
 
 
 def restarts(size: int) -> tuple[str, list[str]]:

@@ -296,15 +296,17 @@ fn as_recorded(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>) -> Resu
 /// Prints the steps about a subject: in full as far as this build repeats the trace, then as recorded.
 fn steps_about(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>, only: &StepFilter) -> String {
     let width = opened.trace.steps.len().to_string().len().max(2);
-    let steps = replayed_trace
-        .steps()
-        .iter()
-        .filter(|step| only.shows(replayed_trace, step));
-    let repeated = steps.map(|step| entry(replayed_trace, step).render(replayed_trace, Layout::default()));
+    let mut repeated = Vec::new();
+    replayed_trace.walk(1..=replayed_trace.last(), |replayed_trace, step, _| {
+        if only.shows(replayed_trace, step) {
+            repeated.push(entry(replayed_trace, step).render(replayed_trace, Layout::default()));
+        }
+    });
+
     let config = &opened.built.config;
     let recorded = opened.recorded().filter(|(_, step)| only.shows_recorded(config, step));
     let recorded = recorded.map(|(number, step)| format!("{number:>width$}  {}\n", step.what));
-    repeated.chain(recorded).collect()
+    repeated.into_iter().chain(recorded).collect()
 }
 
 /// Lists the causes of a step, the nearest one last.
