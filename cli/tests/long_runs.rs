@@ -94,8 +94,11 @@ fn producers_send_nothing_while_the_writes_are_paused() {
 fn a_message_that_is_still_late_at_the_end_of_a_load_arrives() {
     let folder = Folder::new();
     let fields = r#"script: [Wait("1s")], load: (rate: 1, lasts: "10s"),
-    meanwhile: [SlowMessages(of: Fetches, by: "60s", at: "5s"), SlowMessages(of: Fetches, by: "0s", at: "7s")], topics"#;
-    folder.write("late.ron", SAFE.replace("topics", fields));
+    meanwhile: [SlowMessages(of: Fetches, by: "200s", at: "5s"), SlowMessages(of: Fetches, by: "0s", at: "7s")], topics"#;
+    let scenario = SAFE
+        .replace("[101, 102, 103]", "[101]")
+        .replace("records: 3", "records: 12");
+    folder.write("late.ron", scenario.replace("topics", fields));
     let ran = folder.line("run late.ron");
     assert!(ran.code == 0 && ran.stdout.contains("isr 1 -> "), "{}", ran.stdout);
 }

@@ -94,7 +94,8 @@ final class Run implements KafkaLog.Observer {
                 scheduler.disk().losePower(Path.of(order.get("folder").asText()));
             }
             case "delay" -> network.delay(host, to, ns);
-            case "slow messages" -> traffic.slowMessages.set(host, order.get("of").asText(), ns);
+            case "slow messages" ->
+                traffic.slowMessages.set(host, order.get("of").asText(), ns);
             case "end slow messages" -> traffic.slowMessages.clear();
             case "pause writes" -> clients.pauseWrites(scheduler.deadlineNs(ns));
             case "stall" -> network.stall(host, to, true);

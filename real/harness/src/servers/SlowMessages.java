@@ -53,6 +53,7 @@ final class SlowMessages {
 
     private static boolean isOfQuorum(byte[] request) {
         int length = Math.max(0, ByteBuffer.wrap(request).getShort(CLIENT_ID_AT));
-        return new String(request, CLIENT_ID_AT + Short.BYTES, length, StandardCharsets.UTF_8).startsWith("raft-client");
+        return new String(request, CLIENT_ID_AT + Short.BYTES, length, StandardCharsets.UTF_8)
+                .startsWith("raft-client");
     }
 }

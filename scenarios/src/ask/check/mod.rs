@@ -71,7 +71,7 @@ fn check_by_kind(question: &Question, host: &dyn Host) -> Result<Findings<Checke
                 of_whole.answer.include(of_kinds.answer);
                 return Ok(Findings::new(of_whole.answer, of_whole.details));
             }
-            of_kinds.answer.is_interrupted |= of_whole.answer.is_interrupted;
+            of_whole.answer.extent.clone_from(&of_kinds.answer.extent);
             of_kinds.answer.include(of_whole.answer);
         }
         if let Extent::AllStates(_) = of_kinds.answer.extent {
