@@ -6,17 +6,24 @@
 //! |---|---|
 //! | `driver` | waits for the moment of each fault, and plans its events |
 //! | `aims` | finds the dangerous moments of a run, and the node that has a role in them |
-//! | `plan` | draws rounds of faults, which name moments and roles, and not times and nodes |
+//! | `plan` | rounds of faults, which name moments and roles, and not times and nodes |
+//! | `rounds`, `of_script` | draw the plan of a long run, and of a script |
+//! | `dice` | draws a single fault for both |
 //! | `offers`, `disk_offers` | the faults that a scenario can have, each as the events that begin and end it |
 
 mod aims;
+mod dice;
 mod disk_offers;
 mod driver;
+mod of_script;
 mod offers;
 mod plan;
+mod rounds;
 
 pub(crate) use driver::{FaultDriver, Injected};
+pub(crate) use of_script::aimed_round;
 pub use offers::FaultKind;
 pub(crate) use offers::{Menu, timed, undoes};
 pub use plan::{FaultLimit, FaultRates};
-pub(crate) use plan::{Round, Strike, aimed_round, rounds};
+pub(crate) use plan::{Round, Strike};
+pub(crate) use rounds::rounds;
