@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use models::message::Command;
 use models::terms::ids::{Node, RecordId};
 use scenarios::diagnosis::answer::Cause;
 use scenarios::diagnosis::cause::{Diagnosis, diagnose};
@@ -55,7 +56,7 @@ pub fn run(call: &mut Call<'_>, args: &Explain) -> CommandResult {
                 .help("add --record m17, --why PATH or --step N"),
             None => nothing_to_explain(),
         })?;
-        sections.push(("story", story(&replayed_trace, &explanation)));
+        sections.push(("story", story(&opened, &replayed_trace, &explanation)));
         if explanation.loss.is_none() {
             let loss = opened.explained_loss(&replayed_trace, &causality);
             sections.extend(loss.map(|loss| ("lost", loss.text(&replayed_trace))));
@@ -112,8 +113,13 @@ fn print_before_searches(out: &mut Output, args: &Explain, sections: &[(&str, St
 }
 
 /// Returns the text of an explanation. The history of a lost record has no commands of an operator, so they follow it.
-fn story(replayed_trace: &ReplayedTrace<'_>, explanation: &Explanation) -> String {
-    let is_command = |step: &&Step| matches!(step.action, Action::Command(Node::Controller | Node::Broker(_), _));
+fn story(opened: &LoadedTrace, replayed_trace: &ReplayedTrace<'_>, explanation: &Explanation) -> String {
+    let is_command = |step: &&Step| match step.action {
+        // A load deletes old records all the time.
+        Action::Command(_, Command::DeleteRecords(..) | Command::Log(..)) => opened.trace.scenario.load.is_none(),
+        Action::Command(node, _) => matches!(node, Node::Controller | Node::Broker(_)),
+        _ => false,
+    };
     let steps = replayed_trace.steps().iter().filter(|_| explanation.loss.is_some());
     let commands = steps
         .filter(is_command)

@@ -146,10 +146,14 @@ impl Reproduction {
         }
     }
 
-    /// Returns the events of the faults that lead to the violation.
+    /// Returns the events that lead to the violation: the last faults, and those that the scenario itself has in their time.
     pub fn events(&self) -> Vec<Event> {
-        let mut events = Injected::events(&self.faults[self.first_told..]);
-        events.retain(|event| event.at().is_some_and(|at| span(at) <= self.time));
+        let untold = Injected::events(&self.faults[..self.first_told]);
+        let last_untold = untold.last().and_then(Event::at);
+        let from = last_untold.map_or(Span::ZERO, |at| span(at) + Span::from_us(1));
+        let mut events = self.scenario.meanwhile.clone();
+        events.retain(|event| event.at().is_some_and(|at| (from..=self.time).contains(&span(at))));
+        events.sort_by_key(Event::at);
         events
     }
 
