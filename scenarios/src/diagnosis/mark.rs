@@ -29,7 +29,7 @@ use models::terms::{Choice, Code, Event, Lane, Timer, UncleanElection};
 use models::world::authority;
 use models::{Kafka, World};
 use serde::Deserialize;
-use sim_cluster::state::{life, replica_log};
+use sim_cluster::state::{client_state, life, replica_log};
 use sim_core::trace::perform;
 use sim_core::{Action, Op, Scratch};
 use sim_formats::build::ClusterSetup;
@@ -162,6 +162,8 @@ pub enum Mark {
     UnregisteredLeftElr,
     /// A consumer continues after another record than it has read, and that record is deleted.
     ContinuedAtLogStart,
+    /// A consumer continues after another record than it has read, and that record has an older leader epoch.
+    ContinuedInOlderEpoch,
     /// The record of the violation is deleted. A remote segment begins at or before it, but none has a leader epoch for it.
     DeletedInRemoteGap,
     /// A complete replica does not lead, but each partition to which Kafka promises a leader has one.
@@ -265,6 +267,7 @@ impl Marks {
             (Mark::IgnoredOffsets, has_ignored_offsets(after)),
             (Mark::GapAfterPowerLoss, leaves_gap(scratch, after)),
             (Mark::ContinuedAtLogStart, continues_at_log_start(scratch, after)),
+            (Mark::ContinuedInOlderEpoch, continues_in_older_epoch(before, scratch)),
             (Mark::OfflineInIsr, admits_offline_replica(before, after)),
             (Mark::AdmittedInactive, admits_inactive_broker(before, after)),
             (Mark::MissedInCachedIsr, misses_member_of_isr(before, after)),
@@ -375,6 +378,25 @@ fn is_in_remote_gap(world: &World<'_>, record: &str) -> bool {
         let mut parts = segments().flat_map(|segment| segment.parts());
         segments().any(|segment| segment.extent.base <= offset)
             && parts.all(|(_, part)| !(part.base..part.end).contains(&offset))
+    })
+}
+
+fn continues_in_older_epoch(before: &World<'_>, scratch: &Scratch<Kafka>) -> bool {
+    scratch.ops.iter().any(|(_, op)| {
+        let Op::Record(Node::Client(id), Fact::Skipped { partition, at, .. }) = op else {
+            return false;
+        };
+        let client = client_state(before, *id);
+        let Work::Consumer(consuming) = &client.work else {
+            return false;
+        };
+        let log = client
+            .waits_for
+            .and_then(|broker| replica_log(before, broker, *partition));
+        let found = log.and_then(|log| log.at(Offset(at.0.checked_sub(1)?)));
+        found
+            .zip(consuming.last)
+            .is_some_and(|((_, found), (_, read))| found < read)
     })
 }
 
