@@ -359,7 +359,12 @@ impl Part<'_> {
                 if is_registered {
                     self.manager.first = FirstMetadata::Published;
                 }
-                if is_registered || (own.is_some() && cx.config().publishes_early(broker, &cluster)) {
+                // The local snapshot can be far older than the broker's logs, which would then look like strays. Kafka publishes nothing
+                // before it has reached the leader's high watermark: `MetadataLoader.stillNeedToCatchUp`.
+                let log = &self.manager.log;
+                let is_catching_up = log.start() > Offset::ZERO && end < log.end();
+                let is_early = own.is_some() && !is_catching_up && cx.config().publishes_early(broker, &cluster);
+                if is_registered || is_early {
                     cx.send(Node::Broker(broker), Msg::Snapshot(Box::new(cluster)));
                 }
             }
