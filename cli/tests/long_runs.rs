@@ -70,6 +70,18 @@ fn a_single_clean_run_can_be_drawn() {
 }
 
 #[test]
+fn an_accepted_loss_is_not_denied() {
+    let words = "--set acks=1 --at-once crash=1 --every 10s --property no-acked-loss --fail-on bug";
+    let answer = folder()
+        .line(&format!("explore safe.ron --for 3min --rate 3 {words}"))
+        .stdout;
+    assert!(
+        answer.contains("known      lost") && !answer.contains("No loss"),
+        "{answer}"
+    );
+}
+
+#[test]
 fn a_failed_disk_is_repaired_so_that_the_writes_go_on() {
     let line = "explore safe.ron --for 20min --rate 2 --every 1min --at-once dir-fail=1,late=0 --fail-on new";
     let answer = json(&folder(), line, 0);
@@ -101,6 +113,26 @@ fn a_message_that_is_still_late_at_the_end_of_a_load_arrives() {
     folder.write("late.ron", scenario.replace("topics", fields));
     let ran = folder.line("run late.ron");
     assert!(ran.code == 0 && ran.stdout.contains("isr 1 -> "), "{}", ran.stdout);
+}
+
+#[test]
+fn a_restarted_broker_keeps_a_replica_that_is_newer_than_its_metadata_snapshot() {
+    let folder = Folder::new();
+    let scenario = r#"(
+    name: "snapshot", control: Kraft(controllers: [101, 102, 103]), brokers: [1, 2, 3], switches: {"registration_race": "open"},
+    topics: [(name: "t", assignment: [[2, 3]])],
+    script: [
+        Produce(topic: "t", value: "m1"), Snapshot(node: 1), Reassign(topic: "t", to: {0: [1, 2]}), Settle(),
+        Stop(broker: 1, how: Kill), Start(broker: 1), Settle(),
+    ],
+)"#;
+    folder.write("snapshot.ron", scenario);
+    let ran = folder.line("run snapshot.ron");
+    assert!(
+        ran.code == 0 && !ran.stdout.contains("broker 1 deletes"),
+        "{}",
+        ran.stdout
+    );
 }
 
 #[test]

@@ -14,7 +14,7 @@ use super::{Coverage, Finding, LongRuns, RunSummary};
 use crate::ask::explore::unjudged_records;
 use crate::ask::host::{Host, Stop};
 use crate::diagnosis::answer::text::Line;
-use crate::diagnosis::answer::{Answer, Claim, Doubt, Exit, Extent, Verdict, phrases};
+use crate::diagnosis::answer::{Answer, Claim, Doubt, Exit, Extent, Outcome, Verdict, phrases};
 use crate::diagnosis::unmodelled;
 
 /// The kinds of faults and of accepted damage that the short answer names.
@@ -66,6 +66,15 @@ impl LongFindings {
             Some(position) => with_damage(question, &findings[position], &extent),
             None => without_damage(question, &coverage, &runs, &extent),
         };
+        // An accepted loss has a row of its own, so the answer must not deny it.
+        if told.is_none()
+            && findings
+                .iter()
+                .flat_map(|finding| &finding.outcomes)
+                .any(Outcome::is_loss)
+        {
+            answer.watched.clear();
+        }
         answer.is_interrupted = host.stop() == Some(Stop::Interrupt);
         answer.expected.clone_from(expected);
         Self {

@@ -48,9 +48,11 @@ impl Finding {
         self.trace.clone().map_or_else(|| self.reproduction.trace(), Ok)
     }
 
-    /// Returns the harm and the cause of its worst outcome in words. Findings with the same words are told once.
+    /// Returns the harm and the cause of its worst outcome in words, and prefers one that Kafka does not allow. Findings with the same
+    /// words are told once.
     pub fn kind(&self) -> String {
-        self.outcomes[0].summary()
+        let not_allowed = self.outcomes.iter().find(|outcome| !outcome.cause.is_allowed());
+        not_allowed.unwrap_or(&self.outcomes[0]).summary()
     }
 
     fn of(reproduction: Reproduction, seed: u64, time: Span) -> Result<Self, Refusal> {
