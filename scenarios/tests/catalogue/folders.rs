@@ -174,7 +174,12 @@ fn check_damage(record: &Record, trace: &TraceFile, is_unchanged: bool) -> Resul
         "story".clone_into(&mut anonymous.scenario.name);
     }
     let outcomes = timed::of_trace(&anonymous);
-    let damage = outcomes.first().ok_or("nothing goes wrong in its story")?;
+    // A defect can need an unclean election, whose allowed loss then comes first.
+    let is_of_defect = |outcome: &&Outcome| record.status == Status::Unreported && !outcome.cause.is_allowed();
+    let of_defect = outcomes.iter().find(is_of_defect);
+    let damage = of_defect
+        .or(outcomes.first())
+        .ok_or("nothing goes wrong in its story")?;
     require(
         damage.harm == record.harm,
         format!("its story ends with the harm {:?}", damage.harm),
