@@ -126,7 +126,7 @@ impl Finding {
                 format!("withdrawn, because Kafka behaves correctly in `{command}`")
             }
             OnServers::OutOfReach(why) => format!("out of reach, because {why}"),
-            OnServers::NotTried(why) => format!("not tried, because {why}"),
+            OnServers::NotTried(why) => format!("no plan was written for them, because {why}"),
         }
     }
 
