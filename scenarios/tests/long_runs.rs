@@ -4,17 +4,19 @@ use std::collections::BTreeMap;
 
 use checker::watch::{Checked, Violation};
 use models::config::TimeModel;
+use models::message::Command;
 use models::metadata::{Cluster, Record};
 use models::replication::Reader;
 use models::state::raft_host::MERGED_MIN;
 use models::state::slots::{Slot, Value};
+use models::terms::disks::LogCommand;
 use models::terms::faults::Fault;
 use models::terms::ids::{Offset, Partition, TopicIndex};
 use models::world::authority;
 use sim_cluster::play::{LongRun, Options, Played, play};
 use sim_cluster::random_faults::{FaultKind, FaultLimit, FaultRates};
 use sim_core::trace::perform;
-use sim_core::{Scratch, Span};
+use sim_core::{Action, Scratch, Span};
 use sim_formats::build::{build, names};
 use sim_formats::scenario::load::load;
 use sim_formats::scenario::schema::{Load, Scenario};
@@ -178,6 +180,27 @@ fn the_metadata_log_stays_short() {
         logs += 1;
     }
     assert_eq!(logs, 7);
+}
+
+#[test]
+fn a_segment_rolls_on_time_although_the_load_frees_its_oldest_records() {
+    let text = r#"(
+    name: "segments", control: Kraft(controllers: [101]), brokers: [1],
+    topics: [(name: "t", replication: 1, config: {"segment.ms": 120000})],
+    clients: [Producer(id: "p", topic: "t", records: 1)],
+    script: [Wait("1s")],
+    load: (rate: 2, lasts: "7min", retained: 20),
+)"#;
+    let loaded = load("segments.ron", text.as_bytes(), &names()).unwrap();
+    let played = play(&loaded.scenario, &Options::default(), None).unwrap();
+
+    let rolls = played.decisions.iter().filter(|decision| {
+        matches!(
+            decision.action,
+            Action::Command(_, Command::Log(_, LogCommand::Roll(_)))
+        )
+    });
+    assert_eq!(rolls.count(), 3);
 }
 
 /// Its coordinators read metadata before it registers. As a follower without records, it would tell a consumer to reset its position.

@@ -132,7 +132,11 @@ impl LogManager<'_, '_> {
             None => 0,
         };
         if !is_continued {
-            tracked.active = None;
+            // A load frees the oldest batches, which does not make the active segment smaller.
+            let has_same_end = last.is_some() && batches[..first_new].last().map(Written::of) == last;
+            if !has_same_end || log.has_irregular_files() {
+                tracked.active = None;
+            }
             self.files.forget_times(self.core.world().values());
         }
         let (appended, now) = (&batches[first_new..], self.core.milliseconds(self.core.now()));
