@@ -81,6 +81,18 @@ fn an_accepted_loss_is_not_denied() {
     );
 }
 
+/// Before KIP-679, the Java producer has acks=1 by default.
+#[test]
+fn the_drawn_producers_of_an_old_release_wait_for_all_replicas() {
+    let line = "explore --release 2.8 --for 20s --rate 3 --seed 1 --at-once crash=1";
+    let folder = folder();
+    assert_eq!(folder.line(line).code, 0);
+
+    let trace = folder.read("out/drawn-1.trace.ron");
+    let producer = trace.split_once("KafkaProducer").expect(&trace).1;
+    assert!(producer.contains(r#""acks": "all""#), "{producer}");
+}
+
 #[test]
 fn a_failed_disk_is_repaired_so_that_the_writes_go_on() {
     let line = "explore safe.ron --for 20min --rate 2 --every 1min --at-once dir-fail=1,late=0 --fail-on new";

@@ -172,17 +172,21 @@ fn clients(release: Release, dice: &mut Stream) -> Vec<Client> {
     }
     let mut clients = vec![producer("plain", None), consumer];
 
-    let linger = [(
-        "linger.ms".to_owned(),
-        ConfigValue::from(one_of(dice, &[0_i64, 5, 100])),
-    )];
+    let properties = [
+        // Before Kafka 3.0, the default is acks=1, which promises nothing.
+        ("acks".to_owned(), ConfigValue::from("all")),
+        (
+            "linger.ms".to_owned(),
+            ConfigValue::from(one_of(dice, &[0_i64, 5, 100])),
+        ),
+    ];
     let java = Client::KafkaProducer {
         id: "java".to_owned(),
         topic: topic(),
         partition: None,
         records: 1,
         burst: Some(one_of(dice, &[1, 3])),
-        properties: linger.into(),
+        properties: properties.into(),
     };
     let newest = if release.major >= 4 {
         Protocol::Consumer
