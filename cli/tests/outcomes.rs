@@ -438,7 +438,7 @@ fn around(name: &str, case: &Case) -> Option<Scenario> {
     let waits_for_all = scenario
         .clients
         .iter()
-        .any(|client| matches!(client.writes(), Some((Acks::All, _))));
+        .any(|client| scenario.acks_of(client) == Some(Acks::All));
     if !has_spare_replica || !waits_for_all {
         let topic = r#"(name: "other", assignment: [[1, 2]], config: {"min.insync.replicas": 1})"#;
         let producer = r#"Producer(id: "other", topic: "other", acks: All, records: 1, retries: 0)"#;

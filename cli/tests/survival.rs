@@ -79,6 +79,23 @@ fn one_crash_loses_a_record_without_acks_all() {
     }
 }
 
+/// KIP-679 changed the default in Kafka 3.0.
+#[test]
+fn a_java_producer_has_the_default_acks_of_its_release() {
+    let folder = Folder::new();
+    let scenario = r#"(
+    name: "java", control: ZooKeeper(ensemble: 3), brokers: [1, 2, 3],
+    topics: [(name: "t", replication: 3, config: {"min.insync.replicas": 2})],
+    clients: [KafkaProducer(id: "p", topic: "t", records: 1)],
+)"#;
+    folder.write("java.ron", scenario);
+
+    let loss = "the crash of one broker can lose acknowledged records with acks=1";
+    says(&folder, "audit java.ron --release 2.8", 1, &[loss, "replicas, acks=1,"]);
+    let newer = folder.line("audit java.ron --release 3.0").stdout;
+    assert!(newer.contains("replicas, acks=all,"), "{newer}");
+}
+
 #[test]
 fn a_flushed_record_survives_a_power_loss_but_not_its_disk() {
     let audit = ask("audit flushed.txt --release 4.4");

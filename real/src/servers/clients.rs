@@ -147,7 +147,7 @@ impl Application {
             return Err("a `load` on a compacted topic");
         }
 
-        let producers = scenario.clients.iter().filter_map(Client::writes).count() as u64;
+        let producers = scenario.writes().count() as u64;
         let per_record_us = (producers * 1_000_000 / u64::from(load.rate)).max(1);
         let records = u32::try_from(load.lasts.micros().div_ceil(per_record_us)).unwrap_or(u32::MAX);
         self.pause_us = Some(per_record_us * u64::from(self.burst));

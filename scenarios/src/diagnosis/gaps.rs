@@ -129,7 +129,7 @@ impl Gaps {
         all.extend(refused.iter().map(|command| Gap::Command(as_written(command))));
         all.extend(idle.iter().copied().map(Gap::Mechanism));
         let has_writes =
-            exercise.reached.has("record-acked") || scenario.clients.iter().any(|it| it.writes().is_some());
+            exercise.reached.has("record-acked") || scenario.clients.iter().any(|it| it.records().is_some());
         let delays_writes = has_writes && fired.iter().any(|fault| CAUSES_OF_TIMEOUTS.contains(fault));
         let has_no_timeouts = config.pace == TimeModel::Free && scenario.faults.expiry == 0;
         all.extend((delays_writes && has_no_timeouts).then_some(Gap::Timeouts));

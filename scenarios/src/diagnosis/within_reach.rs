@@ -33,7 +33,7 @@ const OUTAGES: [Fault; 10] = [
 
 /// Returns their names.
 pub fn bugs_within_reach(scenario: &Scenario) -> Vec<&'static str> {
-    let mut writes = scenario.clients.iter().filter_map(|client| client.writes());
+    let mut writes = scenario.writes();
     if !writes.any(|(acks, _)| matches!(acks, Acks::All | Acks::One)) {
         return Vec::new();
     }

@@ -224,7 +224,7 @@ fn superseded_election(clauses: &[Clause], at: usize) -> Option<Event> {
 
 /// With `acks=0` nothing is acknowledged, so the only record is lost if it was sent and is gone.
 pub(crate) fn count_sent_record(clauses: &mut [Clause], scenario: &Scenario) {
-    let writes: Vec<(Acks, u64)> = scenario.clients.iter().filter_map(|client| client.writes()).collect();
+    let writes: Vec<(Acks, u64)> = scenario.writes().collect();
     for clause in clauses.iter_mut().filter(|_| writes == [(Acks::None, 1)]) {
         if let Some([Condition::IsLost(_), ..]) = clause.condition().map(Condition::alternatives) {
             clause.pattern = Pattern::Condition(Condition::IsViolated("no-sent-loss"));

@@ -122,8 +122,8 @@ impl ClientSettings {
         let written = scenario
             .clients
             .iter()
-            .filter_map(Client::writes)
-            .map(|(_, count)| count as u32)
+            .filter_map(Client::records)
+            .map(|count| count as u32)
             .sum::<u32>();
         let lags = clauses.iter().filter(|clause| needs_a_record(clause)).count();
         // A member of a group fetches only while a record is still to come, so it needs one that is never sent to get an error.

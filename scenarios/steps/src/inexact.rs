@@ -76,7 +76,7 @@ fn origin_in_every_order(clauses: &[Clause], line: &Line) -> Option<String> {
 /// "Lost" also covers a record that only its leader has acknowledged, and that was never committed.
 fn committed_loss(clause: &Clause, line: &Line, scenario: &Scenario) -> Option<String> {
     let is_any_loss = matches!(clause.condition()?.alternatives(), [Condition::IsLost(it), ..] if it == ANY_RECORD);
-    let mut writes = scenario.clients.iter().filter_map(|client| client.writes());
+    let mut writes = scenario.writes();
     let article = if clause.is_denied() { "no" } else { "an" };
     (is_any_loss && line.says("committed") && writes.any(|(acks, _)| acks == Acks::One))
         .then(|| format!("{article} acknowledged record is lost"))

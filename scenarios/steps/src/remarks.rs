@@ -97,7 +97,7 @@ fn is_setting(word: &Word) -> bool {
 /// Whether a setting only repeats what a scenario has.
 pub(crate) fn is_in_force(scenario: &Scenario, setting: &str) -> bool {
     let (key, value) = setting.split_once('=').unwrap_or_default();
-    let mut writers = scenario.clients.iter().filter_map(|client| client.writes()).peekable();
+    let mut writers = scenario.writes().peekable();
     let mut changed = scenario.clone();
     match key {
         "acks" => writers.peek().is_some() && writers.all(|(acks, _)| Ok(acks) == acks_of(value)),

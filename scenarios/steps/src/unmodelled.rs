@@ -289,7 +289,7 @@ impl Steps {
     }
 
     fn lacking_step(&self, clause: &Clause, scenario: &Scenario) -> Option<&'static str> {
-        let writes = || scenario.clients.iter().filter_map(|client| client.writes());
+        let writes = || scenario.writes();
         let records: u64 = writes().map(|(_, count)| count).sum();
         let is_beyond = |offset: &u32| self.is_plain && u64::from(*offset) > records;
         let is_unwritten = |name: &&String| record_number(name).is_some_and(|it| u64::from(it) > records);

@@ -174,7 +174,7 @@ pub(crate) fn conditions<'t>(
     let of_clients = base
         .clients
         .iter()
-        .filter_map(|client| Some((client.topic(), client.writes()?.0)));
+        .filter_map(|client| Some((client.topic(), base.acks_of(client)?)));
     let of_script = base.script.iter().filter_map(|event| match event {
         Event::Produce {
             client: None,

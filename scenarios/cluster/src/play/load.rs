@@ -2,7 +2,7 @@
 
 use models::library::transactional::CallResult;
 use sim_core::Span;
-use sim_formats::scenario::schema::{Client, Scenario};
+use sim_formats::scenario::schema::Scenario;
 
 use super::Player;
 use super::repeated_transactions::Transactions;
@@ -14,7 +14,7 @@ const TURN: Span = Span::from_ms(997);
 
 /// Returns the time in which each producer of a scenario with a load writes one record.
 fn per_record(scenario: &Scenario) -> Option<Span> {
-    let producers = scenario.clients.iter().filter_map(Client::writes).count().max(1) as u64;
+    let producers = scenario.writes().count().max(1) as u64;
     Some(Span::from_us(
         producers * 1_000_000 / u64::from(scenario.load.as_ref()?.rate),
     ))

@@ -14,7 +14,7 @@ use sim_core::Span;
 use sim_formats::build::{ClusterSetup, Refusal, build, names};
 use sim_formats::scenario::event::Event;
 use sim_formats::scenario::load::check;
-use sim_formats::scenario::schema::{Acks, Client, Expectation, Faults, Scenario};
+use sim_formats::scenario::schema::{Acks, Expectation, Faults, Scenario};
 use sim_text::input::diagnostic::{Diagnostic, Kind, Severity};
 use sim_text::input::time_span::TimeSpan;
 
@@ -107,7 +107,7 @@ impl<'s> Script<'s> {
     /// Returns the events of the same faults at dangerous moments. `None` if this seed does not aim them.
     pub fn aimed_faults(&self, seed: u64, is_stopped: IsStopped<'_>) -> Option<Vec<Event>> {
         // A random time hardly ever falls between the response to such a producer and the next fetch.
-        let mut producers = self.scenario.clients.iter().filter_map(Client::writes);
+        let mut producers = self.scenario.writes();
         let has_early_acks = producers.any(|(acks, _)| acks == Acks::One);
         let plan = self.plan(seed);
         if plan.is_empty() || seed.is_multiple_of(2) && !has_early_acks {

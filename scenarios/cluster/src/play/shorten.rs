@@ -251,7 +251,7 @@ impl Attempt {
         for position in (0..self.run.scenario.clients.len()).rev() {
             let mut fewer = self.run.scenario.clone();
             fewer.clients.remove(position);
-            let has_producer = fewer.clients.iter().any(|client| client.writes().is_some());
+            let has_producer = fewer.clients.iter().any(|client| client.records().is_some());
             // The events of a script can name the client.
             let has_events = fewer.events().any(|event| !matches!(event, Event::Wait(_)));
             if has_producer

@@ -198,7 +198,7 @@ fn with_library(
     let kind = ClientKind::Producer(ProducerConfig {
         partition,
         acks: sender.settings.acks,
-        batches: client.writes().map_or(0, |(_, records)| records as u32),
+        batches: client.records().unwrap_or(0) as u32,
         batch_records: 1,
         retries: sender.settings.retries,
     });

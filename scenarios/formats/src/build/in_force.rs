@@ -47,7 +47,7 @@ fn in_force(scenario: &Scenario, key: &str) -> Option<String> {
 }
 
 fn producers(scenario: &Scenario) -> impl Iterator<Item = Acks> + '_ {
-    scenario.clients.iter().filter_map(|client| Some(client.writes()?.0))
+    scenario.writes().map(|(acks, _)| acks)
 }
 
 #[cfg(test)]

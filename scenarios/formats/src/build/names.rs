@@ -303,11 +303,11 @@ fn lacks_idempotence(scenario: &Scenario, client: &Client) -> bool {
 
 /// The `acks` of everybody who writes at least one record.
 fn acks(scenario: &Scenario) -> impl Iterator<Item = Acks> + '_ {
-    let writers = scenario.clients.iter().filter_map(Client::writes);
+    let writers = scenario.writes();
     let of_clients = writers.filter(|(_, records)| *records > 0).map(|(acks, _)| acks);
     let producer = move |name: &str| {
         let named = scenario.clients.iter().find(|client| client.id() == name);
-        Some(named?.writes()?.0)
+        scenario.acks_of(named?)
     };
     let of_script = scenario.script.iter().filter_map(move |event| match event {
         Event::Produce { client, acks, .. } => client.as_deref().map_or(Some(*acks), producer),

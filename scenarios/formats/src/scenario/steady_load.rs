@@ -28,7 +28,7 @@ impl Scenario {
 
     /// Sets the load, and gives each producer enough records for it, and for an hour more in which the last faults can end.
     fn set_load(&mut self, load: Load) {
-        let producers = self.clients.iter().filter_map(Client::writes).count().max(1) as u64;
+        let producers = self.writes().count().max(1) as u64;
         let seconds = load.lasts.micros() / 1_000_000;
         let each = (u64::from(load.rate) * (seconds + seconds.clamp(600, 3_600))).div_ceil(producers);
 

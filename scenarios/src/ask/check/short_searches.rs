@@ -7,7 +7,7 @@ use checker::explore::Found;
 use checker::properties::{Harm, no_acked_loss};
 use models::Kafka;
 use sim_core::Registered;
-use sim_formats::scenario::schema::{Acks, Client, FailOn};
+use sim_formats::scenario::schema::{Acks, FailOn};
 
 use super::monitor::Monitor;
 use super::{AcceptedLoss, Checked};
@@ -212,7 +212,7 @@ impl<'s> ShortSearches<'s> {
     /// Whether a loss that violates no property would fail the question, and the search has not decided if there is one.
     fn lacks_allowed_losses(&self, checked: &Checked) -> bool {
         let question = self.search.question;
-        let mut writes = question.scenario.clients.iter().filter_map(Client::writes);
+        let mut writes = question.scenario.writes();
         let is_possible = self.search.built.config.can_lose_data() || writes.any(|(acks, _)| acks != Acks::All);
         let would_fail = question.expected.fail_on == FailOn::Any && self.survey.asks_about(Harm::Lost);
         let is_undecided =

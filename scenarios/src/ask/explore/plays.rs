@@ -5,7 +5,7 @@ use checker::properties::{Harm, no_acked_loss};
 use sim_cluster::play::{FailingPlay, Played, Removable, Script};
 use sim_formats::build::Refusal;
 use sim_formats::scenario::load::event_to_ron;
-use sim_formats::scenario::schema::{Acks, Client, Scenario};
+use sim_formats::scenario::schema::{Acks, Scenario};
 
 use super::{Explored, FirstViolation, NotablePlays, Play, ViolatingRun, seeds};
 use crate::ask::search::{Findings, Search};
@@ -60,7 +60,7 @@ pub(super) fn explore(search: &Search<'_>) -> Result<Findings<Explored>, Refusal
 
 /// Returns why a timed run has no all-clear for records that are never acknowledged, if the question includes some.
 pub(in crate::ask) fn unjudged_records(scenario: &Scenario) -> Option<&'static str> {
-    let mut producers = scenario.clients.iter().filter_map(Client::writes);
+    let mut producers = scenario.writes();
     let has_some = scenario.properties.is_empty() && producers.any(|(acks, _)| acks == Acks::None);
     has_some.then_some(
         "timed runs do not judge the records of a producer with acks=0. Search without a script and without --for",

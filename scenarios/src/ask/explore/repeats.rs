@@ -4,7 +4,7 @@ use checker::explore::{Plan, Run, RunOutcome, Runner};
 use checker::properties::Harm;
 use sim_explorer::Options;
 use sim_formats::build::ClusterSetup;
-use sim_formats::scenario::schema::{Acks, Client};
+use sim_formats::scenario::schema::Acks;
 
 use super::{Explored, seeds};
 use crate::ask::question::{Repeats, Strategy};
@@ -31,7 +31,7 @@ pub(super) fn add_outcomes(search: &Search<'_>, survey: &mut Survey<'_>, explore
     add_losses(search, survey, explored);
     let has_lost = !losing_runs(search, explored).is_empty();
     // A few single runs can miss even the plain loss of a producer that does not wait for the followers.
-    let mut writes = question.scenario.clients.iter().filter_map(Client::writes);
+    let mut writes = question.scenario.writes();
     if !has_lost && repeats_first && writes.any(|(acks, _)| acks != Acks::All) {
         survey.search_for_losses();
     }

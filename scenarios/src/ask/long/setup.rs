@@ -91,7 +91,7 @@ fn refuse_unfit(scenario: &Scenario) -> Result<(), Refusal> {
             "give a scenario, or leave out --for",
         ));
     }
-    if scenario.clients.iter().all(|client| client.writes().is_none()) {
+    if scenario.clients.iter().all(|client| client.records().is_none()) {
         let help = r#"add one, such as `clients: [Producer(id: "p", topic: "t", records: 1)]`"#;
         return Err(refusal(
             "a long run needs a producer among the clients of its scenario".to_owned(),

@@ -11,7 +11,7 @@ use models::terms::faults::Fault;
 use sim_core::trace::Decision;
 use sim_explorer::{can_cause_timeouts, prove_with_timeouts};
 use sim_formats::build::ClusterSetup;
-use sim_formats::scenario::schema::{Acks, Client};
+use sim_formats::scenario::schema::Acks;
 use sim_search::engine::SearchVerdict;
 use sim_search::symbolic::FairCycles;
 use sim_search::symbolic::limits::SymbolicProgress;
@@ -162,7 +162,7 @@ impl Survey<'_> {
         let config = &built.config;
         let replicas: usize = config.partitions.iter().map(|partition| partition.hosts.len()).sum();
         let has_pipeline = config.senders.values().any(|sender| sender.settings.in_flight > 1);
-        let writes = || self.scenario().clients.iter().filter_map(Client::writes);
+        let writes = || self.scenario().writes();
         let records: u64 = writes().map(|(_, records)| records).sum();
         let is_costly = has_pipeline || built.config.has_zookeeper() && replicas > 2 && records > RECORDS_AHEAD_MAX;
         let runs_ahead =

@@ -257,22 +257,13 @@ impl Client {
         }
     }
 
-    /// Returns the `acks` of a producer, and the number of all its records.
-    pub fn writes(&self) -> Option<(Acks, u64)> {
+    /// Returns the number of all records of a producer.
+    pub fn records(&self) -> Option<u64> {
         match self {
-            Client::Producer { acks, records, .. } => Some((*acks, u64::from(*records))),
-            Client::KafkaProducer {
-                records, properties, ..
-            } => {
-                let acks = match properties.get("acks").map(ConfigValue::to_string).as_deref() {
-                    Some("0") => Acks::None,
-                    Some("1") => Acks::One,
-                    _ => Acks::All,
-                };
-                Some((acks, u64::from(*records)))
-            }
-            Client::Idempotent { records, .. } => Some((Acks::All, u64::from(*records))),
-            Client::Transactional { records, ends, .. } => Some((Acks::All, u64::from(*records) * ends.len() as u64)),
+            Client::Producer { records, .. }
+            | Client::KafkaProducer { records, .. }
+            | Client::Idempotent { records, .. } => Some(u64::from(*records)),
+            Client::Transactional { records, ends, .. } => Some(u64::from(*records) * ends.len() as u64),
             Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
         }
     }

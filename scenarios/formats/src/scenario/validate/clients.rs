@@ -28,7 +28,7 @@ pub(super) fn check(judge: &Judge<'_>, findings: &mut Vec<Finding>) {
 }
 
 fn check_client(judge: &Judge<'_>, client: &Client, path: &Path, findings: &mut Vec<Finding>) {
-    let verb = if client.writes().is_some() {
+    let verb = if client.records().is_some() {
         "writes to"
     } else {
         "reads"

@@ -124,7 +124,7 @@ fn clients(scenario: &Scenario) -> u64 {
 }
 
 fn records(scenario: &Scenario) -> u64 {
-    let written = scenario.clients.iter().filter_map(|client| Some(client.writes()?.1));
+    let written = scenario.clients.iter().filter_map(Client::records);
     let produced = scenario
         .script
         .iter()

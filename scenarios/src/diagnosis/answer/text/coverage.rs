@@ -47,11 +47,7 @@ impl Answer {
     }
 
     pub(super) fn records(&self) -> u64 {
-        self.scenario
-            .clients
-            .iter()
-            .filter_map(|client| Some(client.writes()?.1))
-            .sum()
+        self.scenario.writes().map(|(_, records)| records).sum()
     }
 
     /// Describes the runs with so many faults that were all searched without a loss.
