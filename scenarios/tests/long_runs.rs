@@ -187,7 +187,7 @@ fn a_segment_rolls_on_time_although_the_load_frees_its_oldest_records() {
     let text = r#"(
     name: "segments", control: Kraft(controllers: [101]), brokers: [1],
     topics: [(name: "t", replication: 1, config: {"segment.ms": 120000})],
-    clients: [Producer(id: "p", topic: "t", records: 1)],
+    clients: [Producer(id: "p", topic: "t", records: 840)],
     script: [Wait("1s")],
     load: (rate: 2, lasts: "7min", retained: 20),
 )"#;
