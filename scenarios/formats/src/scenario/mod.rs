@@ -61,6 +61,7 @@ mod steady_load;
 pub mod syntax;
 mod topic;
 pub mod validate;
+mod writes;
 
 pub use faults::{CONSUMER_FAULTS, RACE};
 pub use layout::ron_options;

@@ -6,8 +6,6 @@ use sim_core::Span;
 use sim_tools::tools::KafkaRelease;
 use sim_tools::tools::partitioner::KeyHash;
 
-use super::schema::{self, Client, Scenario};
-
 /// Kafka's default of `max.in.flight.requests.per.connection`, and its maximum with idempotence.
 pub const IN_FLIGHT_MAX: u32 = 5;
 
@@ -22,32 +20,6 @@ pub struct Configured {
     pub keys: Option<KeyHash>,
     /// The names of the properties without an effect.
     pub ignored: Vec<String>,
-}
-
-impl Scenario {
-    /// Returns the `acks` and the number of records of each producer.
-    pub fn writes(&self) -> impl Iterator<Item = (schema::Acks, u64)> + '_ {
-        let clients = self.clients.iter();
-        clients.filter_map(|client| self.acks_of(client).zip(client.records()))
-    }
-
-    /// Returns the `acks` of a producer. The default of the Java client is 1 before Kafka 3.0 (KIP-679).
-    pub fn acks_of(&self, client: &Client) -> Option<schema::Acks> {
-        match client {
-            Client::Producer { acks, .. } => Some(*acks),
-            Client::KafkaProducer { .. } => {
-                // The validation of the scenario reports properties that the library refuses.
-                let producer = configured(&self.preset, &client.properties()?);
-                Some(match producer.map_or(Acks::All, |producer| producer.settings.acks) {
-                    Acks::All => schema::Acks::All,
-                    Acks::Leader => schema::Acks::One,
-                    Acks::None => schema::Acks::None,
-                })
-            }
-            Client::Idempotent { .. } | Client::Transactional { .. } => Some(schema::Acks::All),
-            Client::Consumer { .. } | Client::Group { .. } | Client::Member { .. } => None,
-        }
-    }
 }
 
 /// Applies properties to a client of the release of a preset. A later property replaces an earlier one.
