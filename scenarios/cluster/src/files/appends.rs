@@ -163,10 +163,12 @@ impl LogManager<'_, '_> {
         let tracked = self.files.tracked.entry(place).or_default();
         let base = tracked.rolled.last().copied().unwrap_or(log.active_base());
         // A log that has never rolled takes its first batch for the base, so that base rises when a load frees batches.
-        let has_one_segment = log.segment_bases().nth(1).is_none();
-        let known = tracked.active.take().filter(|active| {
-            active.base() == i64::from(base.0) || has_one_segment && active.base() < i64::from(base.0)
-        });
+        // After a roll by retention, the segment begins with the new batches instead.
+        let may_have_risen = log.segment_bases().nth(1).is_none() && base < first_new;
+        let known = tracked
+            .active
+            .take()
+            .filter(|active| active.base() == i64::from(base.0) || may_have_risen && active.base() < i64::from(base.0));
         let unmeasured = if known.is_some() { first_new } else { base };
         let mut active = known.unwrap_or_else(|| ActiveSegment::new(base.0.into(), &settings));
         let mut rolled = Vec::new();
