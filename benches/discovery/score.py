@@ -93,8 +93,10 @@ def seconds_to_find(sim: Path, text: str, sampler: str, seed: int, seeds: int | 
             return None
         if os.waitstatus_to_exitcode(status) != 1:
             sys.exit(f"{' '.join(command)} has failed with\n{text}")
-        # The folder also has the traces of outcomes that the settings allow.
         [result] = json.loads(answer.read_text())["results"]
+        # A loss that the settings allow also exits with 1, but is no bug. Its trace is only among the outcomes.
+        if result["trace"] is None:
+            return None
         trace = Path(folder, result["trace"])
         replay = subprocess.run([sim, "replay", trace, "--no-config", "--format", "json"], capture_output=True, text=True, check=False)
         if not replay.stdout or not json.loads(replay.stdout)["violated"]:
