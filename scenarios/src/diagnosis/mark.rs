@@ -25,7 +25,7 @@ use models::terms::disks::{Damage, DirectoryChange, DiskEffect, DiskEvent, FileF
 use models::terms::faults::Fault;
 use models::terms::ids::{BrokerId, Node, Offset, Partition};
 use models::terms::tiered::{TierChange, TierCommand, TierFact};
-use models::terms::{Choice, Code, Event, Lane, Timer, UncleanElection};
+use models::terms::{Batch, Choice, Code, Event, Header, Lane, Stamp, Timer, UncleanElection};
 use models::world::authority;
 use models::{Kafka, World};
 use serde::Deserialize;
@@ -172,6 +172,8 @@ pub enum Mark {
     RunningNodesSupportUpgrade,
     /// A ZooKeeper-mode controller handles the end of a broker that is in an ISR, but not in its cached copy.
     MissedInCachedIsr,
+    /// The first batch of a producer that a partition ever stores has a sequence number above 0, and follows other records.
+    LaterBatchStoredFirst,
 }
 
 impl Mark {
@@ -206,6 +208,8 @@ struct Marks {
     /// The replicas whose disks have lost anything.
     damaged: BTreeSet<(Partition, BrokerId)>,
     truncated_without_epochs: Vec<(Partition, Stored)>,
+    /// The ids of the producers from which some replica of a partition has ever stored a batch.
+    stored_producers: BTreeSet<(Partition, i64)>,
     skips: Skips,
     migration: Option<MigrationMarks>,
 }
@@ -218,6 +222,12 @@ pub(crate) fn marks_in(built: &ClusterSetup, run: &Found) -> BTreeSet<Mark> {
         migration: MigrationMarks::of(&world),
         ..Marks::default()
     };
+    for (id, partition) in shared::replicas(world.config()) {
+        let batches = replica_log(&world, id, partition).into_iter().flat_map(Log::batches);
+        let producers = batches.filter_map(|batch| Some((partition, stamp_of(batch)?.producer.id)));
+        marks.stored_producers.extend(producers);
+    }
+
     // This world follows one step behind, because a copy of each changed log would cost more with each record.
     let (mut before, mut of_before) = (world.clone(), Scratch::default());
     for decision in &run.decisions {
@@ -281,6 +291,7 @@ impl Marks {
             .extend(scratch.ops.iter().filter_map(|(_, op)| of_effect(op)));
         self.note_removals(action, scratch, after);
         self.note_skips(before, after);
+        self.note_first_batches(before, scratch, after);
         for replica in outsiders {
             let is_incomplete = is_incomplete_member(after, replica);
             if self.damaged.contains(&replica) && (is_incomplete || is_overrated_member(after, replica)) {
@@ -335,6 +346,24 @@ impl Marks {
         }
     }
 
+    fn note_first_batches(&mut self, before: &World<'_>, scratch: &Scratch<Kafka>, after: &World<'_>) {
+        for place in &scratch.written {
+            let (Slot::Log(id, partition), Value::Log(log)) = (after.slots()[*place], &after.values()[*place]) else {
+                continue;
+            };
+            let earlier_end = replica_log(before, id, partition).map_or(Offset::ZERO, Log::end);
+            for batch in log.batches_from(earlier_end) {
+                if let Some(stamp) = stamp_of(batch)
+                    && self.stored_producers.insert((partition, stamp.producer.id))
+                    && stamp.sequence > 0
+                    && batch.base > Offset::ZERO
+                {
+                    self.found.insert(Mark::LaterBatchStoredFirst);
+                }
+            }
+        }
+    }
+
     /// Returns all marks, with those of the last world. `subject` is what the violation is about.
     fn finish(mut self, world: &World<'_>, subject: &str) -> BTreeSet<Mark> {
         let of_migration = self.migration.into_iter().flat_map(|migration| migration.finish(world));
@@ -359,6 +388,13 @@ impl Marks {
             .extend(premise(world, subject).map_or(Some(Mark::NoExcuse), Mark::of_premise));
         self.found
     }
+}
+
+fn stamp_of(batch: &Batch) -> Option<Stamp> {
+    let Header::Data(stamp) = batch.header.as_deref()? else {
+        return None;
+    };
+    Some(*stamp)
 }
 
 /// Returns the place of the record with this name, if an operator or the retention has deleted it.
