@@ -93,6 +93,42 @@ fn the_drawn_producers_of_an_old_release_wait_for_all_replicas() {
     assert!(producer.contains(r#""acks": "all""#), "{producer}");
 }
 
+/// The random faults end long before the scenario's own, so their repetition on a new cluster loses nothing.
+#[test]
+fn needless_faults_are_removed_even_if_a_new_cluster_does_not_fail() {
+    let folder = Folder::new();
+    let scenario = r#"(
+    name: "own", control: Kraft(controllers: [101]), brokers: [1, 2],
+    topics: [(name: "t", assignment: [[1, 2]])],
+    clients: [Producer(id: "p", topic: "t", acks: One, records: 1)],
+    script: [Wait("1s")],
+    meanwhile: [Pause(broker: 2, at: "300s"), Stop(broker: 1, how: Kill, at: "303s"), Resume(broker: 2, at: "304s")],
+)"#;
+    folder.write("own.ron", scenario);
+
+    let line = "explore own.ron --for 6min --rate 1 --every 10s --faults reset=3 --at-once reset=1,late=0";
+    let answer = json(&folder, line, 1);
+    assert_eq!(answer["findings"][0]["shortened"], false, "{answer}");
+    assert_eq!(answer["faults"]["reset"], 3, "{answer}");
+    let saved = folder.read(answer["file"].as_str().unwrap());
+    assert!(saved.contains("Pause(") && !saved.contains("Reset("), "{saved}");
+}
+
+#[test]
+fn an_event_is_on_time_after_the_cluster_was_idle() {
+    let folder = Folder::new();
+    let scenario = r#"(
+    name: "idle", control: Kraft(controllers: [101]), brokers: [1, 2, 3],
+    topics: [(name: "t", assignment: [[1]])],
+    clients: [Producer(id: "p", topic: "t", records: 1)],
+    script: [Wait("1s")],
+    meanwhile: [Stop(broker: 1, how: Kill, at: "150s"), Start(broker: 1, at: "151s")],
+)"#;
+    folder.write("idle.ron", scenario);
+    let journal = folder.line("run idle.ron").stdout;
+    assert!(journal.contains("150.000s  kill broker 1"), "{journal}");
+}
+
 #[test]
 fn a_failed_disk_is_repaired_so_that_the_writes_go_on() {
     let line = "explore safe.ron --for 20min --rate 2 --every 1min --at-once dir-fail=1,late=0 --fail-on new";

@@ -85,9 +85,13 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
                 return true;
             }
             self.do_due_work(goal);
-            self.skip_idle_time(goal, limit);
+            let has_skipped = self.skip_idle_time(goal, limit);
             if self.simulation.guide.is_over() || self.now() >= limit {
                 break;
+            }
+            // The clock may now stand at the time of an event, and `next_work` returns only later times.
+            if has_skipped && self.simulation.agenda.times().any(|at| at <= self.now()) {
+                continue;
             }
             if goal.is_of_coordinators() && self.is_reached(goal) {
                 return true;
@@ -283,12 +287,12 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         self.log_manager().schedule_tasks();
     }
 
-    /// Moves the clock to the next time at which more than periodic work happens, at most to `limit`.
-    fn skip_idle_time(&mut self, goal: &Goal, limit: Instant) {
+    /// Moves the clock to the next time at which more than periodic work happens, at most to `limit`. Returns true if it has moved.
+    fn skip_idle_time(&mut self, goal: &Goal, limit: Instant) -> bool {
         let timed = &self.simulation.core.timed;
         let may_skip = matches!(goal, Goal::Time) && self.simulation.quiescence.begin_idle_check(timed, limit);
         if !may_skip || !self.is_reached(&Goal::Settled) {
-            return;
+            return false;
         }
         let core = &self.simulation.core;
         let work = (self.simulation.agenda.times())
@@ -303,9 +307,11 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
             .simulation
             .quiescence
             .skip_idle_time(timed, deadlines, |world| log_tasks_last(world, settings));
-        if let Some(skipped) = skipped {
-            self.client_runtime().on_time_skipped(skipped);
-        }
+        let Some(skipped) = skipped else {
+            return false;
+        };
+        self.client_runtime().on_time_skipped(skipped);
+        true
     }
 }
 

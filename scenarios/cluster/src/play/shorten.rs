@@ -1,7 +1,7 @@
 //! Turns the violation of a long run into a short scenario with only the faults that it needs.
 //!
-//! The last rounds of faults run on a new cluster. They name moments and roles, so they usually do the same there. If they do not, the
-//! scenario has all faults of the run, and its trace has only the end.
+//! The last rounds of faults run on a new cluster. They name moments and roles, so they usually do the same there. If they do not, a
+//! short run is repeated with fewer faults at their original times. A long one keeps all faults, and its trace has only the end.
 
 use std::cell::Cell;
 use std::sync::Arc;
@@ -78,7 +78,12 @@ impl LongRun {
         });
 
         let Some(short) = short else {
-            return Some(Reproduction::of(self, leg, violation));
+            let whole = Reproduction::of(self, leg, violation);
+            if !shrinks || !whole.is_small() {
+                return Some(whole);
+            }
+            let whole = Reproduction { first_told: 0, ..whole };
+            return Some(shrink(&Faults(effort), &whole, SHRINKING_TRIES_MAX).found);
         };
         let short = shrink(&Strikes(effort), &short.with_less_work(effort), SHRINKING_TRIES_MAX).found;
         let short = short.with_less_work(effort);
