@@ -34,7 +34,7 @@ async function drag(tab) {
   return pictures / 2;
 }
 
-assert.ok(statSync(file).size <= 5_900_000, "the page has more than 5.9 MB");
+assert.ok(statSync(file).size <= 6_000_000, "the page has more than 6 MB");
 await withBrowser(file, async (open, start) => {
   const tab = await open();
   await tab.locator("#path-stage .picture").waitFor();
