@@ -24,7 +24,7 @@ IN_ONE = {
     3: {"damaged-files": 1, "subsets": 1, "scripts": 1, "whole-catalogues": 100, "whole-graphs": 1, "random-worlds": 1},
     4: {"hunt": 1, "mechanism-sweeps": 1, "generated-worlds": 1},
     5: {"every-fault": 1, "presets": 1, "survives": 1, "determinism": 1, "specs": 1, "plain-search": 1},
-    6: {"releases": 1, "quorum-rules": 1},
+    6: {"releases": 1, "quorum-rules": 1, "durations": 1},
     7: {"control-plane": 1, "classes": 1, "stored-steps": 1, "installed": 1, "rustdoc": 1},
     # The slowest bugs of the catalogue fall to this share.
     8: {},

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 import builds
 import catalogue
 import committer
+import durations
 import effective_settings
 import engines
 import findings
@@ -223,6 +224,7 @@ SECTIONS = [
             Part("findings", "whole servers repeat the result of each finding, with its control", findings.on_servers),
             Part("fixed-bugs", "whole servers show each bug of real/fixed before Kafka's fix, and not after it", findings.fixed_bugs),
             Part("fixed-stories", "Kafka's code shows the damage of stories only before their fixes", findings.fixed_stories),
+            Part("durations", "outages last as long in the model as on whole servers, in 90 of 100 scripts", durations.compare),
             Part("java-program", "`sim test --kafka` fails the example of its page, and passes the corrected one", java_program.example),
             Part("java-mistakes", "it explains common mistakes, and passes their corrected twins", java_program.mistakes, size_min=10),
             Part("junit-on-kafka", "`mvn verify` fails with the seed of a finding, and no inconclusive test passes", builds.junit_on_kafka),

@@ -5,7 +5,7 @@ use models::rules::Features;
 use models::terms::Acks;
 use models::terms::faults::{Fault, Faults};
 use models::terms::ids::{BrokerId, Brokers, Partition, TopicIndex};
-use sim_core::{Latency, Span};
+use sim_core::Latency;
 // Only the benchmarks use these crates, and Cargo would warn that the library does not.
 #[cfg(feature = "bench")]
 use {criterion as _, stateright as _};
@@ -38,7 +38,6 @@ pub fn steady(batches: u16) -> Config {
             tail: sim_core::Ratio::NEVER,
             tail_us: 0,
         },
-        boot: Span::from_ms(10),
         ..Times::default()
     };
     config

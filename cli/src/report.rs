@@ -79,7 +79,7 @@ pub fn print<R: Report>(out: &mut Output, report: &R, exit: Option<Exit>) {
         answer
     };
     match out.format {
-        Format::Human => {
+        Format::Human | Format::Csv => {
             if report.has_gaps_in_verdict() {
                 out.gaps.clear();
             }

@@ -61,7 +61,7 @@ macro_rules! settings {
 settings! {
     ascii "ascii": "false" "ASCII output, without box drawing and arrows" |text| one_of(&["true", "false"], text);
     color "color": "auto" "colours: auto, always, never" word::<ColorMode>;
-    format "format": "human" "output format: human, json, jsonl" word::<Format>;
+    format "format": "human" "output format: human, json, jsonl, csv" word::<Format>;
     jobs "jobs": "auto" "number of threads; auto is one per core, and results do not depend on it" |text| auto_or(parse::jobs, text);
     lang "lang": "auto" "language of labs and lists: en, ko, auto" word::<Lang>;
     max_mem "max-mem": "auto" "memory limit; auto is 2GiB for a search, or for check half of the machine's" |text| auto_or(parse::memory, text);

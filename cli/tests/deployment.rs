@@ -434,7 +434,7 @@ docker logs second | grep -c 'Created log for partition pots-0'
         "local one local two local keeper",
         "rm shop_two shop_two",
         "two is no volume of a node",
-        "all replicas were in sync after 1.5 s 2",
+        "all replicas were in sync after 5.7 s 2",
     ];
     check(
         &run(&folder(), "--from shop", &format!("{CREATE}{commands}")),

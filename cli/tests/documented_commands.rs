@@ -55,6 +55,7 @@ fn every_console_block_prints_what_it_says() {
         for (documented, ran) in &results {
             follow(&folder, &documented.command, ran, &mut done);
         }
+        wrong.extend(outdated_plots(&folder, &text));
         if std::env::var_os("UPDATE_EXPECT").is_some() {
             let text = updated(&text, &results);
             std::fs::write(root().join(&path), text).expect("the document can be written");
@@ -70,6 +71,23 @@ fn every_console_block_prints_what_it_says() {
         "\n{}\nUPDATE_EXPECT=1 rewrites them",
         wrong.join("\n")
     );
+}
+
+/// Compares the pictures of a page that are in `docs/plots` with the files that its commands have written.
+fn outdated_plots(folder: &Folder, text: &str) -> Vec<String> {
+    let names = text.split("](plots/").skip(1).filter_map(|rest| rest.split(')').next());
+    let mut outdated = Vec::new();
+    for name in names {
+        let drawn = std::fs::read(folder.path().join(name)).expect("a command of the page draws it");
+        let path = root().join("docs/plots").join(name);
+        if std::env::var_os("UPDATE_EXPECT").is_some() {
+            std::fs::write(&path, &drawn).expect("the plot can be written");
+        }
+        if std::fs::read(&path).ok() != Some(drawn) {
+            outdated.push(format!("docs/plots/{name} is not the plot that its command draws"));
+        }
+    }
+    outdated
 }
 
 /// The test above shows that the documented outputs are the real ones, and also checks stderr and the lines behind `...`.

@@ -477,7 +477,8 @@ fn longest_wait(commands: &[&str]) -> u64 {
 #[test]
 fn producer_notices_a_power_loss_only_by_its_request_timeout() {
     assert!((8..=10).contains(&longest_wait(&["docker kill kafka1"])));
-    assert_eq!(longest_wait(&[".power 1"]), 30);
+    // The sixth record, five seconds after the first, is the last to wake the producer's thread.
+    assert_eq!(longest_wait(&[".power 1"]), 35);
     let with_return = longest_wait(&[".power 1", "sleep 12", "docker start kafka1"]);
     assert!((11..=20).contains(&with_return), "{with_return}");
 }

@@ -187,6 +187,7 @@ fn whole_servers_word_their_verdict_by_what_they_have_checked() {
         acknowledged: 1,
         read: 0,
         storms: None,
+        durations: None,
     };
     let unchecked = Played {
         unchecked: vec!["a group".to_owned()],

@@ -170,7 +170,10 @@ fn a_follower_of_a_moved_empty_partition_cannot_fetch() {
 #[test]
 fn the_only_node_of_4_0_waits_for_the_session_of_its_fenced_registration() {
     let scenario = include_str!("operators/one-node.ron");
-    let delay = |flags| time_of(scenario, flags, "registers") - time_of(scenario, flags, "start broker 1");
+    let delay = |flags: &str| {
+        let flags = format!("{flags} --set costs=none --set costs.start.fixed=1500ms");
+        time_of(scenario, &flags, "registers") - time_of(scenario, &flags, "start broker 1")
+    };
     assert_within(delay(""), 9_000..12_000);
     assert_eq!([delay("--release kraft-3.9"), delay("--release kraft-4.1")], [1_500; 2]);
 }

@@ -195,7 +195,7 @@ fn a_lab_without_a_revision_keeps_its_placement() {
     for (field, fourth) in [("rules_revision: 5,", "1,3,2"), ("", "1,2,3")] {
         let folder = Folder::new();
         folder.write("own/scenario.ron", &scenario);
-        folder.write("own/lab.ron", template("lab.ron").replace("rules_revision: 6,", field));
+        folder.write("own/lab.ron", template("lab.ron").replace("rules_revision: 11,", field));
         output(&folder, "lab check own --write");
         assert_eq!(replicas(&folder.read("own/tables.txt"))[3], fourth);
     }

@@ -273,7 +273,7 @@ fn a_lab_keeps_its_elections_and_its_tables() {
         folder.write("own/scenario.ron", RETURNS_FIRST);
         folder.write(
             "own/lab.ron",
-            lab.replace("rules_revision: 6", &format!("rules_revision: {revision}")),
+            lab.replace("rules_revision: 11", &format!("rules_revision: {revision}")),
         );
         output(&folder, "lab check own --write");
         let tables = folder.read("own/tables.txt");

@@ -96,7 +96,7 @@ fn with_a_witness_any_site_may_fail() {
         "zookeeper.ron",
         expect![[r#"
             LOST: a cut between the racks, and then the loss of one rack, can lose acknowledged records.
-            While the followers are in sync, no record is lost if one broker or one rack crashes or stays down, and writes go on after 19 seconds, or about 30 after a power loss.
+            While the followers are in sync, no record is lost if one broker or one rack crashes or stays down, and writes go on after 21 seconds, or about 30 after a power loss.
             A broker that loses its power or its disk, and is back within seconds, can lose records (known bug lossy-restart).
         "#]],
     );
@@ -110,7 +110,7 @@ fn a_site_without_brokers_can_have_the_majority() {
         &format!("table.txt {voters}"),
         expect![[r#"
             LOST: a broker that loses its power or its disk, and is back within seconds, can lose records (known bug lossy-restart).
-            While the followers are in sync, no record is lost if one broker or one rack crashes or stays down, and writes go on after 19 seconds, or about 30 after a power loss.
+            While the followers are in sync, no record is lost if one broker or one rack crashes or stays down, and writes go on after 21 seconds, or about 30 after a power loss.
             After the loss of rack d, the quorum has no majority, so no leader is elected. If those disks do not return, the metadata can be lost, which was not tried.
         "#]],
     );

@@ -22,13 +22,19 @@ fn shell(folder: &Folder, args: &[&str], lines: &str) -> Ran {
     ran(process.wait_with_output().expect("it ends"))
 }
 
+/// Returns the lines of standard error, except for the one that says what the durations count.
+fn complaints(ran: &Ran) -> Vec<&str> {
+    let lines = ran.stderr.lines();
+    lines.filter(|line| !line.starts_with("the durations count ")).collect()
+}
+
 /// Runs the commands of a stored session, and returns the transcript.
 fn transcript(name: &str, args: &str) -> String {
     let file = root().join(format!("cli/tests/sessions/{name}.sh"));
     let file = file.to_str().expect("the path is UTF-8");
     let words: Vec<&str> = ["run", file].into_iter().chain(args.split_whitespace()).collect();
     let ran = Folder::new().sim(&words);
-    assert_eq!((ran.code, ran.stderr.as_str()), (0, ""), "{name}\n{}", ran.stdout);
+    assert_eq!((ran.code, complaints(&ran)), (0, vec![]), "{name}\n{}", ran.stdout);
     ran.stdout
 }
 
@@ -107,7 +113,7 @@ fn the_script_of_a_scenario_plays_first_unless_a_flag_leaves_it_out() {
 #[track_caller]
 fn check(lines: &str, expected: Expect) {
     let ran = shell(&Folder::new(), &["--release", "zk-3.9"], lines);
-    assert_eq!(ran.stderr, "");
+    assert!(complaints(&ran).is_empty(), "{}", ran.stderr);
     expected.assert_eq(&ran.stdout);
 }
 
@@ -186,6 +192,7 @@ fn a_here_document_may_be_pasted_with_its_prompts() {
             > EOF
             $ kafka-reassign-partitions --reassignment-json-file plan.json --execute | grep Success
             Successfully started partition reassignment for a-0
+            # a-0 had no leader and accepted no writes for 0.2 s
         "#]],
     );
 }
@@ -204,14 +211,14 @@ fn kill_finds_the_broker_in_the_search_for_its_process() {
             Created topic a.
             $ kill -9 $(pgrep -f server-2.properties)
             $ kill $(ps ax | grep 'server-3.properties' | grep -v grep | awk '{print $1}')
-            # waited 17.4 s until the ZooKeeper session of node 2 had expired and the ISR of a-0 had shrunk
-            # a-0 stalled writes with acks=all for 17.3 s: broker 2 was down, but still in the ISR
+            # waited 17.9 s until the ZooKeeper session of node 2 had expired and the ISR of a-0 had shrunk
+            # a-0 stalled writes with acks=all for 17.8 s: broker 2 was down, but still in the ISR
             $ kafka-topics --describe --topic a | grep Isr
             # no partition was without a leader
             	Topic: a	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1	Elr: N/A	LastKnownElr: N/A
             $ kafka-server-start.sh -daemon config/server-2.properties
             $ kafka-topics --describe --topic a | grep Isr
-            # waited 1.6 s until node 2 had joined the cluster and the ISR of a-0 had grown
+            # waited 6.2 s until node 2 had joined the cluster and the ISR of a-0 had grown
             # no partition was without a leader
             	Topic: a	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2	Elr: N/A	LastKnownElr: N/A
         "#]],

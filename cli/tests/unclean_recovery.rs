@@ -64,7 +64,7 @@ fn only_an_aggressive_recovery_loses_a_record_after_clean_shutdowns() {
 
 #[test]
 fn a_balanced_recovery_waits_for_a_member_that_is_down() {
-    for (strategy, outage) in [("off", "11.5 s"), ("aggressive", "16.5 s"), ("balanced", "301.5 s")] {
+    for (strategy, outage) in [("off", "16.2 s"), ("aggressive", "21.2 s"), ("balanced", "306.2 s")] {
         let ran = run("run", "member-stays-away.ron", strategy, "");
         let sentence = format!("had no leader and accepted no writes for {outage}");
         assert!(ran.stdout.contains(&sentence), "{}", ran.stdout);

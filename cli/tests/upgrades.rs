@@ -30,6 +30,7 @@ fn shell(folder: &Folder, commands: &[&str]) -> String {
     let ran = ran(folder.command(&["shell", "s.ron"]).stdin(input).output().unwrap());
     (ran.stdout + &ran.stderr)
         .lines()
+        .filter(|line| !line.starts_with("the durations count "))
         .map(|line| line.trim_end().to_owned() + "\n")
         .collect()
 }
@@ -58,7 +59,7 @@ fn a_level_needs_all_programs_and_then_keeps_old_ones_out() {
         1 out of 1 operation(s) failed.
         $ .upgrade controller-101 kafka1 kafka2 3.9
         $ docker stop kafka3
-        # no partition was without a leader; all replicas were in sync after 16.0 s
+        # t-0 had no leader and accepted no writes for 0.2 s; all replicas were in sync after 28.2 s
         kafka3
         $ kafka-features upgrade --metadata 3.9
         # no partition was without a leader
@@ -111,7 +112,7 @@ fn a_quorum_gets_elr_and_directory_ids_only_with_the_levels() {
     expect![[r#"
         $ .upgrade controller-101 controller-102 kafka1 kafka2 kafka3 4.1
         $ kafka-features upgrade --metadata 4.1
-        # t-0 accepted no writes with acks=all for 23.0 s: too few replicas in sync; all replicas were in sync after 35.1 s
+        # t-0 had no leader for 0.2 s, and accepted no writes with acks=all for 28.2 s; all replicas were in sync after 52.4 s
         Could not upgrade metadata.version to 27. The update failed for all features since the following feature had an error: Invalid update version 27 for feature metadata.version. Controller 103 only supports versions 1-21
         1 out of 1 operation(s) failed.
         $ .upgrade controller-103 4.1
@@ -124,7 +125,7 @@ fn a_quorum_gets_elr_and_directory_ids_only_with_the_levels() {
         Leader: 1 Replicas: 1,2 Isr: 1 Elr:  LastKnownElr:
         $ .upgrade kafka2 4.1
         $ kafka-features upgrade --release-version 4.1
-        # t-0 accepted no writes with acks=all for 11.9 s: too few replicas in sync; all replicas were in sync after 2.0 s
+        # t-0 accepted no writes with acks=all for 16.3 s: too few replicas in sync; all replicas were in sync after 6.6 s
         eligible.leader.replicas.version was upgraded to 1.
         group.version was upgraded to 1.
         kraft.version was upgraded to 1.
@@ -202,7 +203,7 @@ fn an_eligible_replica_still_leads_after_elr_is_turned_off() {
         $ docker start kafka2
         kafka2
         $ sleep 20
-        # t-0 had no leader and accepted no writes for 11.4 s
+        # t-0 had no leader and accepted no writes for 10.1 s
         $ kafka-topics --describe --topic t | grep -o 'Leader.*' | tr '\t' ' '
         Leader: 2 Replicas: 1,2 Isr: 2 Elr:  LastKnownElr: 1
         warning[scenario]: min.insync.replicas (2) equals the replication factor (2)

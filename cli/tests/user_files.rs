@@ -6,12 +6,13 @@ use std::fs;
 use crate::folder::{Folder, root};
 
 /// Each flag that names something to write, with a call that ends in that flag.
-const OUTPUTS: [(&str, &str); 24] = [
+const OUTPUTS: [(&str, &str); 25] = [
     ("audit --out", "audit orders.txt --out"),
     ("autopsy --save", "autopsy example-outage --save"),
     ("check --checkpoint", "check --checkpoint"),
     ("check --out", "check --out"),
     ("check --save-graph", "check --save-graph"),
+    ("compare --plot", "compare 09-crash --runs 1 --plot"),
     ("confirm --out", "confirm loss.trace.ron --kafka no-such-folder --out"),
     ("explore --out", "explore pair.ron --out"),
     ("explore --save", "explore pair.ron --runs 1 --save"),

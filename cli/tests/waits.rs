@@ -108,7 +108,7 @@ fn a_leader_does_not_return_by_the_first_check_of_a_new_controller() {
     let notes = format!("{CREATE}\ndocker stop kafka1\ndocker start kafka1\nkafka-topics --describe");
     let reason = "the new controller 2 had checked the preferred leaders";
     check(
-        &run(&notes, "--release zk-3.9"),
+        &run(&notes, "--release zk-3.9 --set costs.start.fixed=1s"),
         0,
         &[reason, "Leader: 2", "Isr: 2,3,1"],
     );

@@ -2,10 +2,12 @@
 
 mod applications;
 pub mod coordination;
+pub mod costs;
 pub mod migration;
 mod releases;
 pub mod roster;
 pub mod sender;
+mod times;
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::string::String;
@@ -13,8 +15,8 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use serde::{Deserialize, Serialize};
+use sim_core::Budget;
 use sim_core::trace::Decision;
-use sim_core::{Budget, Latency, Span};
 
 use crate::Kafka;
 use crate::consensus::zab;
@@ -28,6 +30,7 @@ use coordination::Coordination;
 pub use releases::Releases;
 use roster::Roster;
 use sender::SenderConfig;
+pub use times::{Backoff, ProducerTimes, Times};
 
 /// The topic with the states of all transactions.
 pub const TRANSACTION_STATE: &str = "__transaction_state";
@@ -260,104 +263,6 @@ pub enum Reset {
     Latest,
     /// Stops with an error.
     Fail,
-}
-
-/// Timeouts and intervals.
-#[derive(Clone, Debug)]
-pub struct Times {
-    /// `broker.session.timeout.ms`.
-    pub session: Span,
-    /// `broker.heartbeat.interval.ms`.
-    pub heartbeat: Span,
-    /// `replica.lag.time.max.ms`.
-    pub lag: Span,
-    /// `replica.fetch.wait.max.ms`.
-    pub fetch_wait: Span,
-    /// `replica.fetch.backoff.ms`.
-    pub fetch_backoff: Span,
-    /// `replica.high.watermark.checkpoint.interval.ms`.
-    pub checkpoint: Span,
-    /// The producer's `request.timeout.ms`.
-    pub request: Span,
-    /// The producer's `delivery.timeout.ms`.
-    pub delivery: Span,
-    /// The producer's `retry.backoff.ms`.
-    pub retry: Span,
-    /// The producer's `retry.backoff.max.ms`.
-    pub retry_max: Span,
-    /// `metadata.max.age.ms`: the interval of metadata refreshes, and the lifetime of a preferred read replica.
-    pub metadata_age: Span,
-    /// `leader.imbalance.check.interval.seconds`.
-    pub balance: Span,
-    /// `controlled.shutdown.retry.backoff.ms`, only with ZooKeeper.
-    pub shutdown_retry: Span,
-    /// Delay between a leader's ISR change in ZooKeeper and its notification (Kafka: 5 s, checked every 2.5 s).
-    pub isr_notice: Span,
-    /// `remote.log.manager.task.interval.ms`.
-    pub remote_tasks: Span,
-    /// Time from the start of a process to its registration.
-    pub boot: Span,
-    /// Network latency between two nodes.
-    ///
-    /// Differs from Kafka: all connections have the same distribution of latencies, unless a script slows a link down.
-    /// A search has no latencies, so it is not affected.
-    pub latency: Latency,
-    /// Producers with other timeouts than `request` and `delivery`.
-    pub producers: BTreeMap<ClientId, ProducerTimes>,
-}
-
-/// The timeouts of one producer.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct ProducerTimes {
-    /// Its `request.timeout.ms`.
-    pub request: Span,
-    /// Its `delivery.timeout.ms`.
-    pub delivery: Span,
-}
-
-impl Times {
-    /// The retry backoff after this number of doublings (KIP-580).
-    ///
-    /// Differs from Kafka: the retry backoff of a producer is exact. Kafka adds a random jitter of up to 20 %. A search
-    /// has no clock, so it is not affected.
-    pub(crate) fn backoff(&self, doubled: u8) -> Span {
-        let grown = self.retry.as_us().saturating_mul(1_u64 << doubled.min(16));
-        Span::from_us(grown.min(self.retry_max.as_us()))
-    }
-
-    /// The timeouts of a producer.
-    pub(crate) fn of_producer(&self, client: ClientId) -> ProducerTimes {
-        let usual = ProducerTimes {
-            request: self.request,
-            delivery: self.delivery,
-        };
-        self.producers.get(&client).copied().unwrap_or(usual)
-    }
-}
-
-impl Default for Times {
-    fn default() -> Self {
-        Self {
-            session: Span::from_ms(9_000),
-            heartbeat: Span::from_ms(2_000),
-            lag: Span::from_ms(30_000),
-            fetch_wait: Span::from_ms(500),
-            fetch_backoff: Span::from_ms(1_000),
-            checkpoint: Span::from_ms(5_000),
-            request: Span::from_ms(5_000),
-            delivery: Span::from_ms(10_000),
-            retry: Span::from_ms(100),
-            retry_max: Span::from_ms(1_000),
-            metadata_age: Span::from_s(300),
-            balance: Span::from_s(300),
-            shutdown_retry: Span::from_ms(5_000),
-            isr_notice: Span::from_ms(5_000),
-            remote_tasks: Span::from_s(30),
-            boot: Span::from_ms(1_500),
-            latency: Latency::fixed(500),
-            producers: BTreeMap::new(),
-        }
-    }
 }
 
 /// Whether leadership returns to the preferred replica automatically (`auto.leader.rebalance.enable`).

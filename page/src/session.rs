@@ -41,6 +41,9 @@ pub struct Session {
     /// Stored addresses lack this field.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_unclean_default: bool,
+    /// Whether work takes its measured time. In stored addresses without this field, only a start takes time.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_costs: bool,
     /// The seed, as text: a number of JavaScript has only 53 bits.
     pub seed: String,
     /// The number of events of the scenario's script that happen. Default: all.
@@ -111,6 +114,7 @@ impl Session {
             follows_racks: !scenario.placement_racks().is_empty(),
             has_kafka_order: true,
             has_unclean_default: true,
+            has_costs: true,
             seed: seed.to_string(),
             orders: Some(0),
             until: FIRST_LENGTH,
@@ -184,6 +188,7 @@ impl Session {
     /// what a scenario means, and older links have no other sign of their revision.
     fn implied_revision(&self) -> u32 {
         let flags = [
+            (self.has_costs, 11),
             (self.has_unclean_default, 6),
             (self.has_kafka_order, REVISION_OF_ORDER_FLAG),
             (self.follows_racks, 4),

@@ -251,7 +251,7 @@ fn the_events_of_a_lab_count_from_the_start_of_the_run_as_its_picture_does() {
     let course = ask(json!({"lab": 14}));
     let events = &course["lab"]["steps"][1]["see"][0];
     assert!(events["heading"]["en"].as_str().unwrap().contains("up to 16"));
-    assert!(events["text"].as_str().unwrap().ends_with(" 16.000s  kill broker 3\n"));
+    assert!(events["text"].as_str().unwrap().ends_with(" 16.681s  kill broker 3\n"));
     assert_eq!(course["lab"]["lesson"], 4);
     let lesson = &ask(json!({"path": null}))[3];
     assert_eq!(course["lesson_title"], json!({"en": lesson["en"], "ko": lesson["ko"]}));

@@ -59,7 +59,9 @@ fn scenario(seed: u64) -> Scenario {
         Consumer(id: "reader", topic: "t", reset: Earliest),
     ],
     script: [Wait("1s")],
-    load: (rate: 3, lasts: "150s", retained: 40),
+    // A quick start leaves time for more faults.
+    costs: (start: (fixed: "1s"), recovery: (fixed: "0s"), shutdown: (fixed: "0s")),
+    load: (rate: 3, lasts: "210s", retained: 40),
     faults: (crash: 1, power: 1, wipe: 1, stop: 1, pause: 1, cut: 1, late: 1),
 )"#
     );

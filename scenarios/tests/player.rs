@@ -337,7 +337,12 @@ fn who_watches_hears_of_every_step_and_changes_none() {
 #[test]
 fn a_cold_start_is_played_from_the_first_process() {
     let script = r#"Start(broker: 3, at: "20s"), Settle(), Produce(topic: "t", value: "m1")"#;
-    let played = played("kraft-4.3", script, "start: Cold,", Until::Quiet);
+    let played = played(
+        "kraft-4.3",
+        script,
+        r#"start: Cold, costs: (defaults: Zero, start: (fixed: "1500ms")),"#,
+        Until::Quiet,
+    );
     let told = event_lines(&played.entries);
     let sentences: Vec<&str> = told.lines().skip(1).map(|line| &line[7..]).collect();
     assert_eq!(

@@ -18,6 +18,8 @@ pub enum Since<M: Model> {
     /// The first periodic time at or after the timer's normal expiry. Periods are counted from a named moment, or from
     /// the start of the run if it was never stamped.
     Beat(M::Moment, Span),
+    /// The time of this step, but the timer runs for a random time between these two instead of its usual span.
+    NowFor(Span, Span),
 }
 
 /// The effects of a step besides changes of its slots, in order.

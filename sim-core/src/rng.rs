@@ -29,6 +29,8 @@ pub enum Purpose {
     Schedule,
     /// The order of the remaining actions when a run settles at its end.
     Rest,
+    /// The random parts of timeouts and backoffs, and the phases of periodic timers.
+    Timers,
 }
 
 impl Purpose {
@@ -42,6 +44,7 @@ impl Purpose {
             Purpose::Choices => "choices",
             Purpose::Schedule => "schedule",
             Purpose::Rest => "rest",
+            Purpose::Timers => "timers",
         }
     }
 }

@@ -10,7 +10,7 @@ use alloc::vec::Vec;
 
 use crate::chooser::Chooser;
 use crate::context::Since;
-use crate::model::Model;
+use crate::model::{Input, Model};
 use crate::offer::{Action, Offer, Op};
 use crate::offers::Offers;
 use crate::queue::Hold;
@@ -95,6 +95,20 @@ impl<'m, M: Model> Timed<'m, M> {
         self.network = Latencies::new(seed);
     }
 
+    /// Replaces the function that returns the message latency of a queue.
+    pub fn set_latency(&mut self, latency: fn(&M::Config, M::Slot) -> Latency) {
+        self.latency = latency;
+    }
+
+    /// Lets each of these periodic timers fire next at a random time within its period.
+    pub fn scatter(&mut self, is_periodic: impl Fn(M::Timer) -> bool) {
+        let periodic: Vec<_> = self.running().filter(|(_, timer, _)| is_periodic(*timer)).collect();
+        for (node, timer, since) in periodic {
+            let rest = self.draw_span(Span::ZERO, M::span(self.world.config(), node, timer));
+            self.expect_timer(node, timer, since, self.now + rest);
+        }
+    }
+
     /// Moves the world to a larger configuration (`World::grow`). The clock, the agenda and all messages in flight stay.
     pub fn grow(&mut self, larger: Shared<'m, M::Config>)
     where
@@ -151,6 +165,14 @@ impl<'m, M: Model> Timed<'m, M> {
     /// The current virtual time.
     pub fn now(&self) -> Instant {
         self.now
+    }
+
+    /// The message of the last action, if [`Timed::advance`] has just delivered one.
+    pub fn last_message(&self) -> Option<&M::Msg> {
+        match self.offer.as_ref()?.steps.first()? {
+            (_, Input::Received { msg, .. }) => Some(msg),
+            _ => None,
+        }
     }
 
     /// The time of the next entry on the agenda.
@@ -396,6 +418,10 @@ impl<'m, M: Model> Timed<'m, M> {
                     let earliest = self.now + M::span(self.world.config(), *node, *timer);
                     self.expect_timer(*node, *timer, self.now, next_beat(first, *period, earliest));
                 }
+                Since::NowFor(shortest, longest) => {
+                    let span = self.draw_span(*shortest, *longest);
+                    self.expect_timer(*node, *timer, self.now, self.now + span);
+                }
             }
         }
         (self.scratch.stamped, self.scratch.armed) = (stamped, armed);
@@ -403,7 +429,7 @@ impl<'m, M: Model> Timed<'m, M> {
 
     fn resolve(&self, node: M::Node, since: Since<M>) -> Instant {
         match since {
-            Since::Now | Since::Beat(..) => self.now,
+            Since::Now | Since::Beat(..) | Since::NowFor(..) => self.now,
             Since::Moment(moment) => self.moments.get(&(node, moment)).copied().unwrap_or(self.now),
         }
     }
@@ -465,6 +491,19 @@ impl<'m, M: Model> Timed<'m, M> {
             let at = *front;
             self.schedule(at, Due::Lane(place));
         }
+    }
+
+    /// Draws a span from the stream of the latencies. Equal bounds need no draw.
+    fn draw_span(&mut self, shortest: Span, longest: Span) -> Span {
+        let jitter_us = u32::try_from(longest.saturating_sub(shortest).as_us()).unwrap_or(u32::MAX - 1);
+        if jitter_us == 0 {
+            return shortest;
+        }
+        let jitter = Latency {
+            jitter_us,
+            ..Latency::fixed(0)
+        };
+        shortest + self.network.sample(jitter)
     }
 
     fn draw(&mut self, place: usize) -> Span {

@@ -7,4 +7,5 @@ pub mod known;
 pub mod outcomes;
 pub mod pairs;
 pub mod search_report;
+pub mod searched_side;
 pub mod steps;

@@ -11,6 +11,8 @@ pub enum Format {
     Json,
     /// One JSON object per event and line, or else the same as json.
     Jsonl,
+    /// The rows of `sim compare --runs`.
+    Csv,
 }
 
 /// When colours are used.

@@ -150,7 +150,7 @@ pub enum ComparedPart {
     Brokers,
 }
 
-fn run_length(text: &str) -> Result<TimeSpan, String> {
+pub(super) fn run_length(text: &str) -> Result<TimeSpan, String> {
     const SECONDS: std::ops::RangeInclusive<u64> = 1..=1_000 * 3_600;
     let time = text
         .parse()
@@ -159,7 +159,7 @@ fn run_length(text: &str) -> Result<TimeSpan, String> {
     time.ok_or_else(|| "a time from 1s to 1000h with its unit, such as 30s or 24h".to_owned())
 }
 
-fn rate(text: &str) -> Result<u32, String> {
+pub(super) fn rate(text: &str) -> Result<u32, String> {
     let rate = text.parse().ok().filter(|rate| (1..=Load::RATE_MAX).contains(rate));
     rate.ok_or_else(|| format!("a number from 1 to {}", Load::RATE_MAX))
 }

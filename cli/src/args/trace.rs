@@ -1,7 +1,9 @@
 //! Arguments of the commands that run scenarios and read traces.
 
 use clap::{Args, ValueEnum};
+use sim_text::input::time_span::TimeSpan;
 
+use super::search::{rate, run_length};
 use super::{Expect, FailOn, OnOff};
 use crate::args::parse;
 
@@ -326,8 +328,7 @@ pub enum ControlPlane {
 /// `sim compare`
 #[derive(Args, Debug)]
 #[command(
-    override_usage = "sim compare [OPTIONS] <--releases|--vary|--control> <VALUES> <INPUT>",
-    group = clap::ArgGroup::new("rules"),
+    override_usage = "sim compare [OPTIONS] <--releases|--vary|--control|--runs> <..> <INPUT>",
     after_long_help = "\
 A steps file needs none of these flags, and is then played under each release. \
 If a scenario has a fault budget and no script, each side is searched as by `sim explore`. \
@@ -335,9 +336,17 @@ For a trace, each side repeats the recorded steps as far as its release allows, 
 it with the same seed. The output has the steps that differ, then the verdicts. Differences in time alone \
 do not count, and neither do broker sessions, registrations and fencing under several control planes.
 
+With --runs, a script runs that often for each combination of the values, and the output is a table: the time without a leader, \
+the time without writes, the latency, the time until all replicas are in sync, and the lost and duplicated records. Each seed \
+moves the script against the timers of the cluster and draws the latencies, and all rows have the same seeds. The producers write \
+until the cluster has recovered, and a scenario without any writes gets a producer. --for, --rate, --plot, --format csv and a second \
+varied key also give this table. It can have 256 rows, and 1,000,000 runs in all. For a search, --runs counts the seeds that lose a record.
+
 Examples:
   $ sim compare tour --vary min.insync.replicas=1,2 --faults power=1,timeout=2
+  $ sim compare a-leader-dies --vary acks=1,all --rate 10 --runs 20
   $ sim compare out/zk-0.10-7.trace.ron --releases zk-0.10,zk-0.11
+  $ sim compare a-leader-dies --control zk,kraft --vary partitions=4,8,16 --runs 5 --plot outage.svg
   $ sim compare 08-preferred-leaders --vary min.insync.replicas=1,2
   $ sim compare 23-separate --control zk,kraft,kraft-combined"
 )]
@@ -345,22 +354,58 @@ pub struct Compare {
     /// Scenario, trace or steps: a file, or a built-in name.
     pub input: String,
     /// Releases to compare, separated by commas.
-    #[arg(long = "releases", value_name = "NAME,..", value_delimiter = ',', group = "rules")]
+    #[arg(long = "releases", value_name = "NAME,..", value_delimiter = ',')]
     pub presets: Vec<String>,
-    /// Setting, switch or field with its values, such as min.insync.replicas=1,2.
-    #[arg(long, value_name = "KEY=VALUE,..", group = "rules")]
-    pub vary: Option<String>,
+    /// Setting, switch or field with its values, such as min.insync.replicas=1,2; repeatable.
+    ///
+    /// The key is one that --set takes, such as `brokers` or `partitions`, or else `release` or `control`.
+    #[arg(long, value_name = "KEY=VALUE,..")]
+    pub vary: Vec<String>,
     /// Control planes to compare, separated by commas; scenarios only.
-    #[arg(long, value_name = "PLANE,..", value_enum, value_delimiter = ',', group = "rules")]
+    #[arg(long, value_name = "PLANE,..", value_enum, value_delimiter = ',')]
     pub control: Vec<ControlPlane>,
-    /// Maximum number of each fault in a search, such as crash=2,power=1.
+    /// Measure outages and losses over so many seeds in each row.
+    ///
+    /// The default is 20 if another flag asks for such a table.
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::count)]
+    pub runs: Option<u64>,
+    /// Draw these rows with their spread.
+    #[arg(long, value_name = "FILE.svg")]
+    pub plot: Option<String>,
+    /// Make each run this long, with random faults as in `sim explore --for`.
+    #[arg(long = "for", value_name = "TIME", allow_negative_numbers = true, value_parser = run_length, hide_short_help = true)]
+    pub lasts: Option<TimeSpan>,
+    /// Records a second of all producers (default: 10 for each, or 30 with --for).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = rate, hide_short_help = true)]
+    pub rate: Option<u32>,
+    /// Mean time between two faults in a run of --for (default: 30s).
+    #[arg(long, value_name = "TIME", allow_negative_numbers = true, value_parser = run_length, requires = "lasts", hide_short_help = true)]
+    pub every: Option<TimeSpan>,
+    /// Its kinds of faults, and how many of each may be in effect together, such as crash=2,cut=1.
+    #[arg(
+        long,
+        value_name = "KIND=N,..",
+        value_delimiter = ',',
+        requires = "lasts",
+        hide_short_help = true
+    )]
+    pub at_once: Vec<String>,
+    /// Time limit for the table, instead of a number of seeds.
+    #[arg(long, value_name = "TIME", allow_negative_numbers = true, value_parser = parse::time, conflicts_with = "runs", hide_short_help = true)]
+    pub budget: Option<std::time::Duration>,
+    /// Number of threads (default: one per core).
+    #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::jobs, hide_short_help = true)]
+    pub jobs: Option<usize>,
+    /// Maximum number of each fault, such as crash=2,power=1.
+    ///
+    /// Without a script, each side is searched. With a script and --runs, each seed adds such faults at random times.
     #[arg(long, value_name = "KIND=N,..", value_delimiter = ',')]
     pub faults: Vec<String>,
-    /// Seed of a scenario (default: 0).
+    /// Seed of a scenario, or the first of --runs (default: 0).
     #[arg(long, value_name = "N", allow_negative_numbers = true, value_parser = parse::seed)]
     pub seed: Option<u64>,
     /// Maximum number of differences, and of rows for each side of a difference.
-    #[arg(long, value_name = "N", value_parser = parse::size, default_value = "8")]
+    #[arg(long, value_name = "N", value_parser = parse::size, default_value = "8", hide_short_help = true)]
     pub rows: usize,
 }
 

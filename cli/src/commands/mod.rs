@@ -40,12 +40,12 @@ mod whence;
 use scenarios::diagnosis::answer::Exit;
 
 use crate::args::help::Extent;
-use crate::args::{Check, Explore, Matrix, Merge, Mutants, Verb};
+use crate::args::{Check, Explore, Format, Matrix, Merge, Mutants, Verb};
 use crate::call::Call;
 use crate::exit::{CallError, CommandResult};
 use crate::parts::{self, Parts};
 use crate::process::output::Output;
-use crate::settings::Settings;
+use crate::settings::{Settings, Source};
 use crate::{evidence, ignored_flags, overview, traces};
 
 /// Runs the command that the user typed.
@@ -54,6 +54,7 @@ pub fn call(mut verb: Option<Verb>, settings: Settings, out: &mut Output) -> Com
         take_releases(verb.as_mut(), &settings.releases)?;
     }
     let mut call = Call { out, settings };
+    limit_csv(&mut call, verb.as_ref())?;
     let mut is_in_doubt = false;
     let mut last_hint = None;
     if let Some(verb) = &verb {
@@ -99,6 +100,20 @@ pub fn call(mut verb: Option<Verb>, settings: Settings, out: &mut Output) -> Com
     }
 }
 
+/// Refuses `--format csv` for all commands except `compare`. Such a format from a variable or from sim.ron gives text.
+fn limit_csv(call: &mut Call<'_>, verb: Option<&Verb>) -> Result<(), CallError> {
+    if call.out.format != Format::Csv || matches!(verb, Some(Verb::Compare(_))) {
+        return Ok(());
+    }
+    if *call.settings.source("format") == Source::Flag {
+        let refusal = CallError::usage("only `sim compare` has --format csv");
+        return Err(refusal.help("use --format json, or `sim export TRACE --to csv` for the steps of a trace"));
+    }
+    call.out.format = Format::Human;
+    call.settings.flag("format", Some("human"));
+    Ok(())
+}
+
 /// Gives the list of `--release a,b` to a command that compares releases, and refuses it for any other.
 fn take_releases(verb: Option<&mut Verb>, releases: &[String]) -> Result<(), CallError> {
     let is_of_model = |args: &Explore| {
@@ -108,9 +123,7 @@ fn take_releases(verb: Option<&mut Verb>, releases: &[String]) -> Result<(), Cal
     };
     match verb {
         Some(Verb::Explore(args)) if is_of_model(args) => {}
-        Some(Verb::Compare(args)) if args.vary.is_none() && args.control.is_empty() => {
-            args.presets.extend_from_slice(releases)
-        }
+        Some(Verb::Compare(args)) => args.presets.extend_from_slice(releases),
         _ => {
             let help = format!("`sim explore --release {}` searches each of them", releases.join(","));
             return Err(CallError::usage("--release takes only one release here").help(help));

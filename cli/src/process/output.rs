@@ -397,7 +397,9 @@ impl Output {
             return;
         }
         match self.format {
-            Format::Human => to_stderr(for_terminal(&as_called(&render_all(problems, self.stderr_color)))),
+            Format::Human | Format::Csv => {
+                to_stderr(for_terminal(&as_called(&render_all(problems, self.stderr_color))))
+            }
             Format::Json | Format::Jsonl => {
                 for problem in problems {
                     let text = serde_json::to_string(&problem.to_json()).expect("texts are always JSON");

@@ -158,6 +158,7 @@ impl Request<'_> {
     pub fn script(&self, call: &mut Call<'_>, scenario: &Scenario, is_of_trace: bool) -> CommandResult {
         let kafka = self.find(call)?;
         let setup = Setup::new(scenario, &kafka)?;
+        let setup = if is_of_trace { setup } else { setup.for_timing() };
         let played = start(call, &kafka, self.log)?.play(&setup, &scenario.script, self.seed);
         if interrupt::is_requested() {
             return Ok(Exit::Interrupted);

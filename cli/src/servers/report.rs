@@ -7,7 +7,7 @@ use real::confirm::Confirmation;
 use real::confirm::plan::{Plan, Symptom};
 use real::servers::answer::{Criteria, summary, verdict_of_plan};
 use real::servers::saved::Reproduction;
-use real::servers::{Journal, Outcome, PartitionState, Played};
+use real::servers::{Durations, Journal, Outcome, PartitionState, Played};
 use scenarios::diagnosis::answer::text::Line;
 use scenarios::diagnosis::answer::{Answer, Cause, Exit, Verdict};
 use scenarios::diagnosis::known;
@@ -38,6 +38,7 @@ pub struct ServersReport {
     outcomes: Vec<Outcome>,
     unchecked: Vec<String>,
     partitions: Vec<PartitionState>,
+    durations: Option<Durations>,
     pub rows: Vec<(&'static str, String)>,
     /// The runs of a search, and the file to which it has saved the one that is shown.
     pub runs: Vec<Played>,
@@ -58,6 +59,7 @@ impl ServersReport {
             outcomes: Vec::new(),
             unchecked: Vec::new(),
             partitions: Vec::new(),
+            durations: None,
             rows: Vec::new(),
             runs: Vec::new(),
             saved: None,
@@ -142,12 +144,14 @@ impl ServersReport {
         let features = played.storms.iter().filter(|storms| !storms.features.is_empty());
         rows.extend(features.map(|storms| ("features", storms.features.join(", "))));
         rows.push(("records", records(std::slice::from_ref(&played))));
+        rows.extend(played.durations.as_ref().and_then(outage).map(|text| ("outage", text)));
         rows.extend(remarks(std::slice::from_ref(&played)));
         let cluster = cluster_of(&played.journal);
         Self {
             outcomes: played.outcomes,
             unchecked: played.unchecked,
             partitions: played.partitions,
+            durations: played.durations,
             journal: Some(played.journal),
             rows,
             ..Self::of_answer(answer, cluster)
@@ -252,6 +256,19 @@ fn records(runs: &[Played]) -> String {
     )
 }
 
+/// Returns the text of the row `outage`, without the durations that were not measured.
+fn outage(durations: &Durations) -> Option<String> {
+    let seconds = |time: Option<Duration>| time.map(|time| format!("{:.1} s", time.as_secs_f64()));
+    let parts = [
+        seconds(durations.without_leader).map(|time| format!("{time} without a leader")),
+        seconds(durations.without_writes).map(|time| format!("{time} without writes")),
+        seconds(durations.until_in_sync)
+            .map(|time| format!("all replicas in sync {time} after the script's last fault or repair")),
+    ];
+    let measured = Vec::from_iter(parts.into_iter().flatten());
+    (!measured.is_empty()).then(|| measured.join(", "))
+}
+
 /// Words a block of a transcript for a reader, unless it only repeats another.
 fn sentence(block: &str) -> Option<String> {
     let after = |change: &str| change.rsplit("->").next().unwrap_or_default().to_owned();
@@ -317,6 +334,9 @@ impl Report for ServersReport {
     /// - `unchecked`: What could not be judged.
     /// - `misfit`: Null, or the finding of a saved run that its replay lacks. The exit code is then 5.
     /// - `partitions`: The `partition`, its `leader`, `epoch` and `isr`, and the `logs` of its replicas, after the last event.
+    /// - `durations`: Null, or for a script [how long its outages have lasted](real-kafka.md#measure-an-outage): `without_leader_us`,
+    ///   `without_writes_us` and `until_in_sync_us`, each null if it was not measured. `first_controller` is the active controller at the
+    ///   start, and `timeline` has the changes of controllers, leaders and ISRs and the stalls of producers, with `time_us` and `text`.
     /// - `runs`, `scenario`: For a search, the `seed`, `digest`, `outcomes` and `failures` of each run, and the saved file. A failure is
     ///   an exception that has ended a client, or one in Kafka's log that points to a bug. A run also counts its `acknowledged`
     ///   records, and `storms` is null, or has its `workload`, `features`, `faults`, `pauses` of threads, and `remarks` on how it differs from the scenario.
@@ -327,6 +347,7 @@ impl Report for ServersReport {
                 |(at, text)| json!({"time_us": at.as_micros() as u64, "text": text}),
             )
         };
+        let micros = |time: Option<Duration>| time.map(|time| time.as_micros() as u64);
         let journal = self.journal.as_ref();
         json!({
             "summary": self.summary,
@@ -339,6 +360,13 @@ impl Report for ServersReport {
             "unchecked": self.unchecked,
             "misfit": self.misfit,
             "partitions": self.partitions,
+            "durations": self.durations.as_ref().map(|durations| json!({
+                "without_leader_us": micros(durations.without_leader),
+                "without_writes_us": micros(durations.without_writes),
+                "until_in_sync_us": micros(durations.until_in_sync),
+                "first_controller": durations.first_controller,
+                "timeline": timed(&durations.timeline),
+            })),
             "runs": each(&self.runs, |run| json!({
                 "seed": run.journal.seed,
                 "digest": run.journal.digest,

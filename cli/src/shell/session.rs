@@ -5,6 +5,7 @@ use std::path::Path;
 
 use scenarios::diagnosis::answer::timed::late_directory::{self, ProlongedOutage, TimedRun};
 use scenarios::diagnosis::answer::{Exit, Expected, Verdict, timed};
+use sim_cluster::play::what_durations_count;
 use sim_core::words::{counted, labelled_list};
 use sim_formats::scenario::schema::Scenario;
 use sim_shell::notes::{EnteredCommand, Notes};
@@ -104,7 +105,15 @@ impl Session {
         if !self.last_lines.ends_with(&records) {
             records.iter().for_each(|line| out.verbatim(format!("{line}\n")));
         }
-        Ok(Exit::worst([exit, self.print_verdict(out)]))
+        let exit = Exit::worst([exit, self.print_verdict(out)]);
+        let cluster = terminal.cluster();
+        if cluster.guide().has_reported_duration() {
+            out.hint(format_args!(
+                "the durations count {}",
+                what_durations_count(cluster.built())
+            ));
+        }
+        Ok(exit)
     }
 
     /// Prints the verdict as comments of the transcript, and returns its exit code.

@@ -120,7 +120,7 @@ fn a_trace_in_which_one_decision_was_changed() {
             error[replay]: step 9 no longer fits this build
               recorded  kill broker 2, digest 59c1..
               now       not possible here; possible there: start broker 2, wipe broker 2
-              recorded by sim 0.6.0 with rules hw-truncation revision 10; this is 0.6.0 with revision 10
+              recorded by sim 0.6.0 with rules hw-truncation revision 11; this is 0.6.0 with revision 11
               details differ from step 8 on
               try       sim replay edited.trace.ron --renew
               = help: `sim replay edited.trace.ron` shows the trace as it was recorded
@@ -144,7 +144,7 @@ fn a_trace_in_which_one_decision_was_changed() {
             error[replay]: step 5 no longer fits this build
               recorded  deliver broker 2 -> broker 1 fetch p0: Fetch 1, digest e7a9..
               now       not possible here
-              recorded by sim 0.6.0 with rules hw-truncation revision 10; this is 0.6.0 with revision 10
+              recorded by sim 0.6.0 with rules hw-truncation revision 11; this is 0.6.0 with revision 11
               try       sim replay nowhere.trace.ron --renew
               = help: `sim replay nowhere.trace.ron` shows the trace as it was recorded
             exit 5

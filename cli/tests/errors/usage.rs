@@ -326,7 +326,7 @@ fn what_cannot_be_compared() {
         &folder,
         "compare tour",
         expect![[r#"
-            error[usage]: a comparison needs one of --releases, --vary and --control
+            error[usage]: a comparison needs one of --releases, --vary, --control and --runs
               = help: only a steps file is played under each release without them
             exit 2
         "#]],

@@ -57,7 +57,7 @@ fn a_record_that_no_broker_has_received_has_a_cause() {
 fn a_record_that_lacks_only_a_leader_has_the_cause_of_the_outage() {
     let script = Script::of([
         (Moment::AtOnce, Action::Write),
-        (Moment::Settled, Action::Stop(Role::Leader)),
+        (Moment::Settled, Action::Isolate(Role::Leader)),
         (Moment::Next(Change::Leader, 1), Action::LoseDisk(Role::Leader)),
         (Moment::Next(Change::Leader, 1), Action::LoseDisk(Role::Leader)),
     ]);

@@ -90,7 +90,7 @@ fn the_trace_of_a_bug_goes_on_past_the_first_violation_to_the_loss() {
 fn a_partition_that_stays_without_a_leader_is_shown() {
     let script = Script::of([
         (Moment::AtOnce, Action::Write),
-        (Moment::Settled, Action::Stop(Role::Leader)),
+        (Moment::Settled, Action::Isolate(Role::Leader)),
         (Moment::Next(Change::Leader, 1), Action::LoseDisk(Role::Leader)),
         (Moment::Next(Change::Leader, 1), Action::LoseDisk(Role::Leader)),
     ]);

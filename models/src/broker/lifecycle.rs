@@ -3,10 +3,9 @@
 
 use alloc::boxed::Box;
 
-use sim_core::{Since, Timers};
+use sim_core::{Since, Span, Timers};
 
 use super::{BrokerSide, ImageSide, LifeSide, zookeeper};
-use crate::Context;
 use crate::config::TimeModel;
 use crate::fact::Fact;
 use crate::message::producing::Response;
@@ -16,6 +15,16 @@ use crate::metadata::{Cluster, Record};
 use crate::state::broker::{Life, Stage};
 use crate::terms::ids::{BrokerEpoch, BrokerId, ClientId, LeaderEpoch, Node, Partition, TopicIndex};
 use crate::terms::{Disk, End, Timer, TopicSettings};
+use crate::{Context, Kafka};
+
+/// Lets a timer fire in the next step. The driver of a timed run can make that step wait.
+const AT_ONCE: Since<Kafka> = Since::NowFor(Span::ZERO, Span::ZERO);
+
+/// The pause before a broker repeats a request on a new connection. Kafka: `NodeToControllerChannelManagerImpl.buildNetworkClient`.
+const RECONNECT: Since<Kafka> = Since::NowFor(Span::from_ms(50), Span::from_ms(50));
+
+/// The time after which a broker reports the directories of its replicas. Kafka: `AssignmentsManager.STANDARD_BACKOFF`.
+const DIRECTORY_REPORT: Span = Span::from_ms(100);
 
 /// Starts the process. Kafka: `BrokerServer.startup`.
 pub fn on_start(at: LifeSide<'_>, cx: &mut Context<'_>) {
@@ -26,7 +35,7 @@ pub fn on_start(at: LifeSide<'_>, cx: &mut Context<'_>) {
     at.life.gave_up = false;
     match cx.config().pace {
         TimeModel::Clock => {
-            cx.arm(&mut at.life.timers, Timer::Retry, Since::Now);
+            cx.arm(&mut at.life.timers, Timer::Retry, AT_ONCE);
             cx.arm(&mut at.life.timers, Timer::IsrCheck, Since::Now);
         }
         TimeModel::Free => register(at, cx),
@@ -100,7 +109,8 @@ pub fn on_snapshot(mut at: BrokerSide<'_>, cx: &mut Context<'_>, cluster: &Clust
         life.life.timers.cancel(Timer::Retry);
         // Kafka asks to be unfenced only after it has loaded its logs, and by then it has usually reported their directories.
         if cx.config().pace == TimeModel::Clock && cx.config().reports_directories(at.me) {
-            cx.arm(&mut life.life.timers, Timer::Heartbeat, Since::Now);
+            let reported = Since::NowFor(DIRECTORY_REPORT, DIRECTORY_REPORT);
+            cx.arm(&mut life.life.timers, Timer::Heartbeat, reported);
         } else {
             beat(life, cx, RequestedState::Serve);
         }
@@ -210,13 +220,15 @@ pub fn on_heartbeat_response(at: LifeSide<'_>, cx: &mut Context<'_>, epoch: Brok
 /// Handles a disconnect from the controller: retries the request in flight.
 pub fn on_control_lost(at: LifeSide<'_>, cx: &mut Context<'_>) {
     at.amend_registration(cx);
+    let has_clock = cx.config().pace == TimeModel::Clock;
+    let is_pausing = [Timer::Retry, Timer::Heartbeat].map(|timer| at.life.timers.is_armed(timer));
     match at.life.stage {
+        // Without a request in flight, the broker does not notice.
+        _ if has_clock && is_pausing.contains(&true) => {}
         Stage::Registering(_) | Stage::Loaded | Stage::Stopping => {
-            cx.arm(&mut at.life.timers, Timer::Retry, Since::Now);
+            cx.arm(&mut at.life.timers, Timer::Retry, RECONNECT);
         }
-        Stage::Serving if cx.config().pace == TimeModel::Clock => {
-            cx.arm(&mut at.life.timers, Timer::Heartbeat, Since::Now);
-        }
+        Stage::Serving if has_clock => cx.arm(&mut at.life.timers, Timer::Heartbeat, RECONNECT),
         // The heartbeat that requests to be unfenced may be lost.
         Stage::Serving => beat(at, cx, RequestedState::Serve),
         Stage::Down | Stage::Leaving(_) => {}

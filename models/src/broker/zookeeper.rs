@@ -3,7 +3,7 @@
 
 use alloc::boxed::Box;
 
-use sim_core::{Arrival, Since};
+use sim_core::{Arrival, Since, Span};
 
 use super::LifeSide;
 use crate::Context;
@@ -21,6 +21,9 @@ use crate::terms::{Code, Timer};
 
 /// Number of controlled shutdown attempts (`controlled.shutdown.max.retries`).
 const ATTEMPTS: u8 = 3;
+
+/// The time in which the last attempt fails if the controller is down.
+const LAST_ATTEMPT: Since<crate::Kafka> = Since::NowFor(Span::from_ms(100), Span::from_ms(100));
 
 sim_core::footprint! { crate::Kafka, Slot, Value;
     /// The state of a broker's process and disk, its metadata, and the controller epoch that it accepts.
@@ -227,17 +230,17 @@ impl ZkBrokerSide<'_> {
         let Stage::Leaving(attempts) = &mut self.life.stage else {
             return;
         };
-        let controller = self.image.0.controller();
-        if let Some(controller) = controller {
-            cx.send(Node::Broker(controller), Msg::ControlledShutdown(self.life.epoch));
+        if cx.config().pace == TimeModel::Clock {
+            let Some(left) = attempts.checked_sub(1) else {
+                return halt(self.life, cx);
+            };
+            *attempts = left;
+            // Kafka does not pause after its last attempt. The driver of a timed run keeps this timer back while a request waits.
+            let since = if left == 0 { LAST_ATTEMPT } else { Since::Now };
+            cx.arm(&mut self.life.timers, Timer::Leave, since);
         }
-        match cx.config().pace {
-            TimeModel::Free => {}
-            TimeModel::Clock if *attempts == 0 => halt(self.life, cx),
-            TimeModel::Clock => {
-                *attempts -= 1;
-                cx.arm(&mut self.life.timers, Timer::Leave, Since::Now);
-            }
+        if let Some(controller) = self.image.0.controller() {
+            cx.send(Node::Broker(controller), Msg::ControlledShutdown(self.life.epoch));
         }
     }
 }

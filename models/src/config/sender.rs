@@ -2,9 +2,13 @@
 
 use sim_core::Span;
 
+use super::Backoff;
 use crate::rules::coordination::Rules;
 use crate::terms::ids::Partition;
 use crate::terms::{Acks, BatchTimer};
+
+/// A client waits this much longer than `request.timeout.ms`, so that the response of a broker to its own timeout arrives first.
+pub const RESPONSE_MARGIN: Span = Span::from_ms(200);
 
 /// A client library.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -60,6 +64,8 @@ pub struct Settings {
     pub backoff: Span,
     /// `retry.backoff.max.ms` (KIP-580)
     pub backoff_max: Span,
+    /// `reconnect.backoff.ms` and `reconnect.backoff.max.ms`
+    pub reconnect: Backoff,
     /// `metadata.max.age.ms`, or `topic.metadata.refresh.interval.ms` of librdkafka.
     pub metadata_age: Span,
 }
@@ -78,6 +84,9 @@ pub struct SenderConfig {
 
 impl Settings {
     /// Returns the defaults of the Java client of a release.
+    ///
+    /// Differs from Kafka: a `KafkaProducer` of a release before 2.1 has a delivery timeout of two minutes. The Java client of those
+    /// releases fails a batch that has waited for `request.timeout.ms`, so its records fail sooner in a long outage.
     pub fn java(release: (u32, u32)) -> Self {
         let since = |first| release >= first;
         Self {
@@ -103,6 +112,11 @@ impl Settings {
             block: Some(Span::from_s(60)),
             backoff: Span::from_ms(100),
             backoff_max: Span::from_ms(if since((3, 7)) { 1_000 } else { 100 }),
+            // KIP-144
+            reconnect: Backoff {
+                first: Span::from_ms(50),
+                max: Span::from_ms(if since((0, 11)) { 1_000 } else { 50 }),
+            },
             metadata_age: Span::from_s(300),
         }
     }
@@ -122,16 +136,20 @@ impl Settings {
         }
     }
 
+    /// Returns the pause before the retry of a batch, or before the next metadata request.
+    pub(crate) fn retry_backoff(&self) -> Backoff {
+        Backoff {
+            first: self.backoff,
+            max: self.backoff_max.max(self.backoff),
+        }
+    }
+
     /// Returns the length of a timer.
     pub(crate) fn span(&self, timer: BatchTimer) -> Span {
         match (timer, self.stickiness) {
             (BatchTimer::Linger, _) => self.linger,
-            (BatchTimer::Backoff(doubled), _) => {
-                let grown = self.backoff.as_us().saturating_mul(1 << doubled.min(16));
-                Span::from_us(grown).min(self.backoff_max.max(self.backoff))
-            }
-            // The response of a broker to its own timeout arrives first.
-            (BatchTimer::Request, _) => self.request + Span::from_ms(200),
+            (BatchTimer::Backoff(doubled), _) => self.retry_backoff().after(doubled),
+            (BatchTimer::Request, _) => self.request + RESPONSE_MARGIN,
             (BatchTimer::Delivery, _) => self.delivery,
             (BatchTimer::Blocked, _) => self.block.unwrap_or(self.delivery),
             (BatchTimer::Sticky, Stickiness::Time(span)) => span,

@@ -3,7 +3,7 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-use sim_core::{Op, Since};
+use sim_core::Op;
 
 use super::sides::{ProcessSide, as_kraft};
 use crate::Context;
@@ -98,8 +98,8 @@ impl ProcessSide<'_> {
         for (inner, outer) in TIMERS {
             if !self.broker.lifecycle.timers.is_armed(inner) {
                 self.life.timers.cancel(Timer::Migration(outer));
-            } else if effects.armed.iter().any(|(_, timer, _)| *timer == inner) {
-                cx.arm(&mut self.life.timers, Timer::Migration(outer), Since::Now);
+            } else if let Some((.., since)) = effects.armed.iter().rfind(|(_, timer, _)| *timer == inner) {
+                cx.arm(&mut self.life.timers, Timer::Migration(outer), *since);
             }
         }
         if mode == Mode::Kraft && self.broker.lifecycle.is_up() {

@@ -46,8 +46,12 @@ pub struct Metadata {
     pub outdated: bool,
     /// The broker with the last request, until its response.
     pub asked: Option<BrokerId>,
-    /// Without a clock: the brokers that have refused a request since the last response.
+    /// The brokers that have refused a request since the last response, or with a clock have let one time out.
     pub unreachable: Brokers,
+    /// With a clock: the brokers that have responded on a connection that is still open.
+    pub connected: Brokers,
+    /// With a clock: the number of backoffs since the last newer leader epoch. Kafka: `Metadata.equivalentResponseCount`.
+    pub backoffs: u8,
 }
 
 /// The state of the partitioner.

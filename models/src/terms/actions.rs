@@ -244,6 +244,8 @@ pub enum Timer {
     CopyLog(Partition),
     /// An aggressive unclean recovery stops waiting for further responses.
     UncleanRecovery(Partition),
+    /// With a clock: a KRaft controller looks for partitions without a leader that allow an unclean election.
+    UncleanScan,
 }
 
 /// Names of the timers that a producer has for a batch.
@@ -343,6 +345,7 @@ impl fmt::Display for Timer {
             Self::Channel => f.write_str("ask the controller again"),
             Self::Registration => f.write_str("handle the next registration"),
             Self::UncleanRecovery(partition) => write!(f, "unclean recovery times out {partition}"),
+            Self::UncleanScan => f.write_str("look for unclean elections"),
             Self::CopyLog(partition) => write!(f, "copy to the other log directory {partition}"),
             Self::Idle => f.write_str("write an idle record"),
             Self::Backoff(_) => f.write_str("retry"),
@@ -368,6 +371,8 @@ pub enum Moment {
     CaughtUp(Partition, BrokerId),
     /// The time when this controller became active.
     Active,
+    /// The time since which this controller has had a partition without a leader.
+    Leaderless,
 }
 
 impl fmt::Display for Moment {
@@ -376,6 +381,7 @@ impl fmt::Display for Moment {
             Self::LastFetch(partition, broker) => write!(f, "last fetch of broker {broker} {partition}"),
             Self::CaughtUp(partition, broker) => write!(f, "broker {broker} caught up {partition}"),
             Self::Active => f.write_str("controller active"),
+            Self::Leaderless => f.write_str("a partition has no leader"),
         }
     }
 }

@@ -5,6 +5,7 @@ use alloc::vec::Vec;
 use sim_core::{Action, Input, Latency, Model, Offer, Offers, Op, Queue, Span};
 
 use super::{offers, step};
+use crate::config::sender::RESPONSE_MARGIN;
 use crate::config::{Config, ProducerTimes};
 use crate::control::{raft_host, zookeeper};
 use crate::fact::Fact;
@@ -153,7 +154,7 @@ impl Model for Kafka {
         };
         match timer {
             Timer::Session(_) if node == Node::Controller && config.migration.is_some() => config.migration().session,
-            Timer::Migration(MigrationTimer::Retry) => times.boot,
+            Timer::Retry | Timer::Migration(MigrationTimer::Retry) => times.heartbeat_backoff.first,
             Timer::Migration(MigrationTimer::Heartbeat) => config.migration().heartbeat,
             // Kafka: `KafkaServer.controlledShutdown`.
             Timer::Migration(MigrationTimer::Shutdown) => Span::from_s(300),
@@ -174,7 +175,7 @@ impl Model for Kafka {
             Timer::CopyLog(_) => Span::from_ms(5),
             Timer::Coordinator(..) | Timer::Lookup(_) => panic!("only worlds without a clock have the timer `{timer}`"),
             Timer::Batch(..) => panic!("only a producer with the rules of a library has the timer `{timer}`"),
-            Timer::Retry => times.boot,
+            Timer::UncleanScan => Span::from_us(1),
             Timer::IsrNotice => times.isr_notice,
             Timer::Leave if matches!(node, Node::Voter(_)) => SHUTDOWN,
             Timer::Leave => times.shutdown_retry,
@@ -185,14 +186,12 @@ impl Model for Kafka {
             Timer::FetchBackoff(_) => times.fetch_backoff,
             Timer::Checkpoint(_) => times.checkpoint,
             Timer::ProduceWait(_, client) => times.of_producer(client).request,
-            // The broker's timeout response arrives before the client's own timeout.
-            Timer::Request => own(node).request + Span::from_ms(200),
+            Timer::Request => own(node).request + RESPONSE_MARGIN,
             Timer::ClientRetry => times.retry,
             Timer::Delivery => own(node).delivery,
             Timer::Backoff(doubled) => times.backoff(doubled),
             Timer::ReadReplica | Timer::MetadataAge => times.metadata_age,
-            // Kafka: `ReplicaManager.startup`, `isr-expiration`.
-            Timer::IsrCheck => Span::from_us(times.lag.as_us() / 2),
+            Timer::IsrCheck => times.isr_check,
             Timer::Propose(_) | Timer::LookAgain(_) | Timer::Slice(..) | Timer::Respond(_) => Span::from_us(1),
             Timer::Election(_) | Timer::Channel if config.ensemble.is_some() => zookeeper::ensemble::span(node),
             Timer::Election(_)
@@ -200,7 +199,7 @@ impl Model for Kafka {
             | Timer::CheckQuorum
             | Timer::QuorumWait
             | Timer::Channel
-            | Timer::Idle => raft_host::span(node, timer).expect("a timer of the quorum runs for some time"),
+            | Timer::Idle => raft_host::span(times, node, timer).expect("a timer of the quorum runs for some time"),
         }
     }
 

@@ -45,7 +45,7 @@ fn of_timer(timer: Timer) -> &'static str {
     match timer {
         Timer::Session(_) | Timer::Coordinator(_, CoordinatorTimer::Session(..)) => "session",
         Timer::Coordinator(_, CoordinatorTimer::Markers(_)) | Timer::Lookup(_) => "retry",
-        Timer::Coordinator(..) | Timer::UncleanRecovery(_) => "timeout",
+        Timer::Coordinator(..) | Timer::UncleanRecovery(_) | Timer::UncleanScan => "timeout",
         Timer::Balance | Timer::FirstBalance => "balance",
         Timer::Heartbeat | Timer::Idle => "heartbeat",
         Timer::Lag(..) | Timer::IsrCheck => "lag",

@@ -9,6 +9,15 @@ use serde_json::{Value, json};
 use super::simulation::{Simulation, bytes_of, nanos, text_of};
 use crate::{Error, WaitLimit};
 
+/// What the peers of a simulated server notice when it loses power.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PowerLossNotice {
+    /// Their connections break at once.
+    Reset,
+    /// They get no packet until the machine is back, as on a real network.
+    Silence,
+}
+
 /// `socket.request.max.bytes`
 const FRAME_BYTES_MAX: usize = 100 << 20;
 /// The simulated time between two looks at a condition. It grows with the wait, because each look costs real time.

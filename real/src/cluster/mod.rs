@@ -61,6 +61,7 @@ pub use self::classify::Position;
 pub(crate) use self::clients::unsupported as unsupported_client;
 pub use self::faults::DiskFault;
 pub(crate) use self::faults::FIRST_DIRECTORY;
+pub(crate) use self::host::PowerLossNotice;
 use self::host::{Endpoint, Host};
 pub use self::jvm::Runtime;
 use self::jvm::Server;
@@ -99,6 +100,7 @@ pub struct Cluster {
     pub(crate) transcript: Transcript,
     pub(crate) patience: WaitLimit,
     pub(crate) host: Host,
+    pub(crate) power_loss_notice: PowerLossNotice,
 }
 
 impl Drop for Cluster {
@@ -228,6 +230,7 @@ impl Cluster {
             transcript,
             patience,
             host,
+            power_loss_notice: PowerLossNotice::Reset,
         })
     }
 

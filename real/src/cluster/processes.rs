@@ -9,6 +9,7 @@ use sim_tools::deployment::Process;
 use sim_tools::ids::{NodeId, TopicPartition};
 use sim_tools::tools::output::ToolOutput;
 
+use super::host::PowerLossNotice;
 use super::jvm::Server;
 use super::{Cluster, Listener, Metadata, disk, list, requests};
 use crate::Error;
@@ -16,6 +17,8 @@ use crate::Error;
 /// A JVM may need this multiple of the limit of other waits to start or to end.
 const SLOW: u32 = 5;
 const ZOOKEEPER: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+/// A voter without a leader stands for election after at most twice `controller.quorum.election.timeout.ms`.
+const HEAD_START: Duration = Duration::from_millis(2_500);
 
 /// Returns why a command cannot be forced on a real cluster of these nodes.
 pub(crate) fn unsupported(command: &ProcessCommand, nodes: &[NodeId]) -> Option<&'static str> {
@@ -75,6 +78,15 @@ impl Cluster {
             }
         }
         self.await_agreement(self.patience.limit)
+    }
+
+    /// Starts the first voter of a quorum early. It then already asks for votes when the others start, and nearly always wins.
+    pub(crate) fn favour_first_voter(&mut self) -> Result<(), Error> {
+        let [first, _, ..] = self.head().controllers[..] else {
+            return Ok(());
+        };
+        self.apply(ProcessChange::Start, &[Process::Node(first)])?;
+        self.holds_within(HEAD_START, &mut |_| false).map(drop)
     }
 
     /// Returns true if the process of a server exists. It may be paused.
@@ -346,7 +358,12 @@ impl Cluster {
 
     fn lose_unflushed(&self, process: Process) -> Result<(), Error> {
         if let Some(simulation) = self.host.simulation() {
-            simulation.order(&json!({"op": "power", "host": process.to_string(), "folder": format!("n{process}")}));
+            simulation.order(&json!({
+                "op": "power",
+                "host": process.to_string(),
+                "folder": format!("n{process}"),
+                "is_silent": self.power_loss_notice == PowerLossNotice::Silence,
+            }));
             return Ok(());
         }
         let Process::Node(id) = process else { return Ok(()) };

@@ -7,6 +7,7 @@
 //! | `jvm` | prepares and starts the JVM, whose sources are in `real/harness/src/servers` |
 //! | `setup`, `clients` | turn a scenario into commands and Java clients, or name what cannot run |
 //! | `script`, `outcome` | play a script, and say what has happened to the records |
+//! | `durations` | says how long the outages of a script have lasted |
 //! | `answer` | decides which outcomes are violations |
 //! | `search` | plays the faults of a budget, and shrinks a script |
 //! | `storms`, `saved` | run dense faults, for a scenario without other faults, and store such a run |
@@ -16,6 +17,7 @@
 
 pub mod answer;
 mod clients;
+mod durations;
 mod jvm;
 mod lenient;
 mod of_trace;
@@ -34,6 +36,7 @@ use std::time::Duration;
 use sim_core::words::counted;
 use sim_formats::recording::{Head, Mode};
 
+pub use self::durations::Durations;
 pub use self::of_trace::scenario_of;
 pub use self::outcome::{LoggedException, Outcome};
 pub use self::script::{PartitionState, Played, Storms};

@@ -18,10 +18,11 @@ use sim_tools::command::{Command, ProduceResult};
 use sim_tools::deployment::Process;
 use sim_tools::ids::{NodeId, TopicPartition};
 
+use super::durations::Stopwatch;
 use super::outcome::Happened;
-use super::{Journal, LoggedException, Outcome, Servers, Setup};
+use super::{Durations, Journal, LoggedException, Outcome, Servers, Setup};
 use crate::Error;
-use crate::cluster::{Cluster, Listener, Runtime, requests};
+use crate::cluster::{Cluster, Listener, PowerLossNotice, Runtime, requests};
 
 /// The check of the records ends by itself within this time.
 const CHECK: Duration = Duration::from_secs(3_600);
@@ -58,6 +59,9 @@ pub struct Played {
     /// The records that consumers have got. One that they get twice counts twice.
     pub read: u64,
     pub storms: Option<Storms>,
+    /// Storms measure none.
+    #[serde(skip)]
+    pub durations: Option<Durations>,
 }
 
 /// The storms of one run.
@@ -105,6 +109,7 @@ pub(super) struct Player<'s> {
     has_new_fault: bool,
     /// The number of late requests, once the last one has arrived.
     late_requests: Arc<OnceLock<Value>>,
+    stopwatch: Stopwatch,
 }
 
 impl Servers {
@@ -127,6 +132,10 @@ impl Servers {
         let mut cluster = Cluster::new(runtime, head, 1, self.patience)?;
         let flags = [setup.features(), self.format_flags()?].concat();
         cluster.configure(setup.scenario.racks.clone(), flags);
+        if setup.is_for_timing {
+            cluster.power_loss_notice = PowerLossNotice::Silence;
+            cluster.favour_first_voter()?;
+        }
         cluster.boot_after(setup.controller)?;
         for command in &setup.creations {
             let output = cluster.execute(command)?;
@@ -145,7 +154,9 @@ impl Servers {
 
 impl<'s> Player<'s> {
     pub(crate) fn start(servers: &'s Servers, setup: &'s Setup, seed: u64) -> Result<Self, Error> {
-        let mut cluster = servers.boot(setup, &servers.begin(seed))?;
+        let runtime = servers.begin(seed);
+        Stopwatch::prepare(&servers.simulation);
+        let mut cluster = servers.boot(setup, &runtime)?;
         let faults = &setup.scenario.faults;
         let mut random = Stream::new(seed, Purpose::Workload);
         for application in &setup.applications {
@@ -172,6 +183,7 @@ impl<'s> Player<'s> {
             stopping: Vec::new(),
             has_new_fault: false,
             late_requests: servers.simulation.promise(json!({"op": "late", "count": faults.late})),
+            stopwatch: Stopwatch::start(&servers.simulation)?,
         })
     }
 
@@ -226,6 +238,7 @@ impl<'s> Player<'s> {
             has_faults,
             partitions: before_recovery,
             outcomes,
+            durations: Some(self.stopwatch.stop()?),
             journal: self.servers.journal(&self.cluster, self.seed, self.began)?,
             ..Played::deserialize(&checked).expect("the JVM has the same fields")
         })
@@ -255,11 +268,14 @@ impl<'s> Player<'s> {
             }
             _ => {}
         }
-        self.setup
-            .commands(event)
-            .map_err(Error::new)?
-            .into_iter()
-            .try_for_each(|command| self.command(command))
+        for command in self.setup.commands(event).map_err(Error::new)? {
+            let is_fault = matches!(command, Command::Process(_));
+            self.command(command)?;
+            if is_fault {
+                self.stopwatch.note_fault();
+            }
+        }
+        Ok(())
     }
 
     fn slow_messages(&mut self, broker: Option<NodeId>, traffic: Traffic, by: TimeSpan) {

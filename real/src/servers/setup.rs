@@ -38,6 +38,8 @@ pub struct Setup {
     pub(super) applications: Vec<Application>,
     /// With ZooKeeper, the broker that is the first controller in the model.
     pub(super) controller: Option<NodeId>,
+    /// See [`Self::for_timing`].
+    pub(super) is_for_timing: bool,
 }
 
 impl Setup {
@@ -54,6 +56,7 @@ impl Setup {
             creations: Vec::new(),
             applications: Vec::new(),
             controller: None,
+            is_for_timing: false,
         };
         let mut lacking = lacking_fields(scenario);
         for client in &scenario.clients {
@@ -83,6 +86,14 @@ impl Setup {
         setup.creations = creations(scenario, &built)?;
         setup.controller = has_zookeeper.then(|| first_controller(&built)).flatten();
         Ok(setup)
+    }
+
+    /// Makes the durations of a user's script comparable with those of real machines and of the model: a power loss is silent,
+    /// and the first voter leads the quorum. A scenario with a fault budget keeps its run, because a search may have saved it.
+    #[must_use]
+    pub fn for_timing(mut self) -> Self {
+        self.is_for_timing = self.scenario.faults == Default::default();
+        self
     }
 
     pub fn scenario(&self) -> &Scenario {

@@ -12,6 +12,7 @@ use sim_tools::tools::dump_log::TIME;
 
 use crate::guide::{Choices, Observer};
 use crate::notes::Notes;
+use crate::peers::Peers;
 use crate::records::Records;
 use crate::records::producer_state::{ProducerStateManager, ProducerStates};
 use crate::settings::ClusterSettings;
@@ -26,6 +27,7 @@ pub(crate) struct Core<'c> {
     /// The promises to consumers and transactional producers, for the properties of clients.
     pub(crate) ledger: Ledger,
     pub(crate) notes: Notes,
+    pub(crate) peers: Peers,
     /// `None` unless commands can ask for the logs of processes.
     pub(crate) logs: Option<Box<crate::server_logs::Recorder>>,
     producers: ProducerStates,
@@ -41,6 +43,7 @@ impl<'c> Core<'c> {
             records: Records::default(),
             ledger: Ledger::default(),
             notes: Notes::default(),
+            peers: Peers::default(),
             logs: None,
             producers: ProducerStates::default(),
         }

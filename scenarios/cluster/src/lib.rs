@@ -17,6 +17,7 @@
 //! | [`applications`] | consumers in groups, and transactional producers |
 //! | `growth` | reserves slots for the topics, partitions, clients and brokers that commands need |
 //! | `processes` | starts and stops processes, cuts and slows links |
+//! | `waits` | the time that work takes, and the timeouts at processes that hang |
 //! | `driver` | the handle to the event loop, for the parts that wait |
 //! | `coordinators` | the coordinators on the leaders of the internal topics, and the requests to them |
 //! | `files` | the files of the logs, with retention and compaction |
@@ -27,7 +28,7 @@
 //! | `throttles`, `server_logs` | the bytes of followers' fetches, and the log files of the nodes |
 //! | `records` | the contents of records, and the state of their producers. The logs of the model have only their ids |
 //! | [`losses`], [`irregularities`], [`view`] | a loss or a duplicate with its reason in words, and the state as Kafka's tools show it |
-//! | `metadata`, [`state`] | the leaders and replicas of partitions, and single slots of a world |
+//! | `metadata`, `peers`, [`state`] | the leaders and replicas of partitions, the processes that hang, and single slots of a world |
 //! | `agenda`, `replies`, `settings`, `notes` | scheduled tasks, responses, settings, notes for a shell |
 //! | `execution`, `exchanges`, `intervention` | plain types of the others |
 
@@ -56,6 +57,7 @@ mod lost_records;
 mod metadata;
 mod notes;
 mod operator;
+mod peers;
 pub mod play;
 mod processes;
 mod quiescence;
@@ -69,6 +71,7 @@ mod switches;
 mod throttles;
 pub mod timeline;
 pub mod view;
+mod waits;
 
 pub use cluster::{Cluster, Saved};
 pub use coordinators::MemberTimeout;
@@ -77,8 +80,8 @@ pub use execution::NotModelled;
 pub use files::{BatchLayout, FolderKind, LogManager, SegmentLayout};
 pub use intervention::{Intervention, InterventionKind};
 pub use journal::{
-    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, IsStopped, Journal, LostMajority, Outage, Period,
-    Tally, Timeline, VIOLATED, Watched, without_client,
+    About, After, AfterFault, AfterViolation, Effect, Ended, Entry, IsStopped, Journal, Lasted, Latencies,
+    LostMajority, Measurements, Outage, Period, RecordCounts, Tally, Timeline, VIOLATED, Watched, without_client,
 };
 pub use operator::timed_out;
 pub use processes::ProcessState;

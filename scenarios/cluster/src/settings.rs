@@ -15,6 +15,7 @@ use models::terms::ids::{BrokerId, Partition};
 use models::terms::tiered::{RemoteStorage, TierSettings};
 use sim_core::Span;
 use sim_formats::build::{tier_settings, with_switches};
+use sim_formats::fixes::version::has_fix;
 use sim_formats::scenario::schema::Scenario;
 use sim_tools::command::Nodes;
 use sim_tools::coverage::{Gap, Owner, gap};
@@ -33,6 +34,8 @@ pub struct ClusterSettings {
     changes: u64,
     release: KafkaRelease,
     version: (u32, u32),
+    /// The release that a scenario names, if a preset stands in for it.
+    exact_version: Option<String>,
     /// Has only the rules, from which it derives the settings of coordinators.
     coordination: Coordination,
     has_external_clients: bool,
@@ -57,6 +60,7 @@ impl ClusterSettings {
             configs,
             release,
             version: release.release().version(),
+            exact_version: None,
             coordination: Coordination::new(rules_of(release.release().version())),
             has_external_clients: false,
             log_directories,
@@ -73,10 +77,17 @@ impl ClusterSettings {
         let rules = with_switches(rules_of(version), scenario).unwrap_or_else(|_| rules_of(version));
         Self {
             version,
+            exact_version: scenario.exact_version().map(str::to_owned),
             coordination: Coordination::new(rules),
             nodes: Arc::new(scenario.nodes()),
             ..self
         }
+    }
+
+    /// Returns true if the brokers run this release or a later one.
+    pub(crate) fn is_at_least(&self, first: &str) -> bool {
+        let line = format!("{}.{}", self.version.0, self.version.1);
+        has_fix(&[first], self.exact_version.as_deref().unwrap_or(&line))
     }
 
     /// Returns the rules of coordinators, and of the leaders' checks of producers.
@@ -234,7 +245,7 @@ impl ClusterSettings {
 
     /// Returns the interval at which a coordinator aborts the transactions that have timed out.
     pub(crate) fn timeout_check_interval(&self) -> Span {
-        let default = Span::from_s(if self.version() >= (2, 5) { 10 } else { 60 });
+        let default = Span::from_s(if self.is_at_least("2.5.0") { 10 } else { 60 });
         self.millis("transaction.abort.timed.out.transaction.cleanup.interval.ms", default)
     }
 

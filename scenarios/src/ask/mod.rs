@@ -5,6 +5,7 @@
 mod by_kind;
 mod check;
 pub(crate) mod explore;
+pub mod grid;
 mod host;
 pub mod long;
 pub(crate) mod question;
@@ -12,7 +13,9 @@ mod release;
 mod search;
 
 pub use check::{AcceptedLoss, Checked, Cycles, Reductions, SymbolicExtent, Verdict, check, setup, take_part};
-pub use explore::{Coverage, Explored, FirstViolation, STEPS_MAX, SmallWorldSearch, ViolatingRun, explore};
+pub use explore::{
+    Coverage, Explored, FirstViolation, STEPS_MAX, SmallWorldSearch, ViolatingRun, explore, losing_seeds,
+};
 pub use host::{Host, Progress, Stop};
 pub use question::{Question, Strategy, refuse_ignored_fields};
 pub use search::Findings;

@@ -46,7 +46,7 @@ pub struct Lab {
     #[serde(default)]
     pub recorded: Vec<String>,
     /// Revision of the rules that its tables were written with. Below 5, its own scenarios place replicas in the fixed order.
-    /// Below 6, no release has unclean elections by default.
+    /// Below 6, no release has unclean elections by default. Below 11, only a start takes time.
     #[serde(default)]
     pub rules_revision: u32,
 }

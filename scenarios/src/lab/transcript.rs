@@ -27,6 +27,9 @@ const TOLERANCE_US: u64 = 200_000;
 /// The same after a script has used one of Kafka's tools, which needs most of a second to start in a shell, and no time in a script.
 const TOLERANCE_WITH_TOOLS_US: u64 = 1_000_000;
 
+/// The same for an acknowledgement, because the backoff of the shell's producer has a jitter, and grows to a second.
+const TOLERANCE_OF_WRITES_US: u64 = 1_000_000;
+
 /// The number of seeds to try for a script with a power loss, in which the seed decides which records survive.
 const POWER_LOSS_SEEDS: u64 = 8;
 
@@ -354,8 +357,14 @@ impl<'p> Typist<'p> {
         );
         let mut needs_journal = false;
         for (time_us, text) in results(expected, begin_us) {
+            let is_write = without_client(text) != text;
+            let tolerance_us = if is_write {
+                TOLERANCE_OF_WRITES_US
+            } else {
+                self.tolerance_us
+            };
             let is_same = |(other_us, other): &(u64, &str)| {
-                without_client(other) == without_client(text) && other_us.abs_diff(time_us) <= self.tolerance_us
+                without_client(other) == without_client(text) && other_us.abs_diff(time_us) <= tolerance_us
             };
             let is_printed = self.printed[mark.printed..]
                 .iter()

@@ -56,6 +56,7 @@ timers! {
     "idle interval" => Timer::Idle,
     "registration handler" => Timer::Registration,
     "unclean recovery timeout" => Timer::UncleanRecovery(_),
+    "unclean election scan" => Timer::UncleanScan,
     "flush" => Timer::Flush,
     "initial rebalance delay" => Timer::Coordinator(_, CoordinatorTimer::InitialDelay(_)),
     "member timeout" => Timer::Coordinator(_, CoordinatorTimer::Session(..)),

@@ -35,7 +35,7 @@ fn a_write_is_repeated_until_the_delivery_timeout() {
         .nth(1)
         .and_then(|time| time.split('.').next());
     assert!(
-        matches!(seconds, Some("62" | "63")),
+        matches!(seconds, Some("66" | "67")),
         "soon after broker 2 is in sync again:\n{events}"
     );
 }

@@ -203,7 +203,7 @@ fn a_member_with_a_list_of_assignors_joins_a_group_that_has_one_of_them() {
 
 #[test]
 fn the_default_session_is_that_of_the_release() {
-    for (preset, session) in [("zk-0.10", 30), ("zk-2.5", 10), ("kraft-3.3", 45)] {
+    for (preset, session) in [("zk-0.10", 10), ("zk-2.5", 10), ("kraft-3.3", 45)] {
         let lines = run(preset, &[C1, C2, &wait("30s"), &change("c1", "Kill"), &wait("60s")]);
         let after = lines.second("generation 2: c2 t-0,t-1") - 30;
         assert!(after.abs_diff(session) <= 3, "{preset}: {after} s");

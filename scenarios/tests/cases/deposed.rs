@@ -15,9 +15,14 @@ const DEPOSE: &str = r#"Cut(between: (1, 101)), Wait("12s")"#;
 /// Returns the lines of a play without a violation. Broker 1 is the first coordinator, and has no replica of `t`.
 #[track_caller]
 fn play(script: &[&str]) -> String {
+    play_on(r#"preset: "kraft-4.4", control: Kraft(controllers: [101])"#, script)
+}
+
+#[track_caller]
+fn play_on(release: &str, script: &[&str]) -> String {
     let internal = |name| format!(r#"(name: "{name}", assignment: [[1, 2, 3]], config: {{"min.insync.replicas": 2}})"#);
     let text = format!(
-        r#"(name: "case", preset: "kraft-4.4", control: Kraft(controllers: [101]), brokers: [1, 2, 3, 4],
+        r#"(name: "case", {release}, brokers: [1, 2, 3, 4],
             topics: [(name: "t", assignment: [[4]]), {}, {}], script: [{}])"#,
         internal("__consumer_offsets"),
         internal("__transaction_state"),
@@ -39,7 +44,8 @@ pub(super) fn second(lines: &str, text: &str) -> u64 {
 
 #[test]
 fn a_member_stays_with_a_deposed_coordinator_until_its_commit_times_out() {
-    let lines = play(&[MEMBER, DEPOSE, PRODUCE, "Settle()"]);
+    // Without the wait, a commit would fall into the moment in which the followers still fetch from the old coordinator.
+    let lines = play(&[r#"Wait("500ms")"#, MEMBER, DEPOSE, PRODUCE, "Settle()"]);
     let refused = second(&lines, "group g: broker 1 is deposed") + 5;
     assert!(second(&lines, "group g: broker 2 coordinates it now") < refused);
     assert!((refused..refused + 5).contains(&second(&lines, "consumer c1: finds its coordinator on broker 2")));
@@ -63,6 +69,17 @@ fn a_member_waits_for_a_suspended_coordinator_until_its_request_times_out() {
         (40..=43).contains(&second(&lines, "finds its coordinator on broker 2")),
         "{lines}"
     );
+}
+
+#[test]
+fn a_member_leaves_a_suspended_coordinator_when_its_session_of_ten_seconds_ends() {
+    let release = r#"preset: "zk-2.8", control: ZooKeeper(ensemble: 1, session: "4s")"#;
+    let lines = play_on(release, &[MEMBER, "Pause(broker: 1)", r#"Wait("60s")"#]);
+    assert!(
+        (17..=21).contains(&second(&lines, "finds its coordinator on broker 2")),
+        "{lines}"
+    );
+    assert_eq!(line(&lines, "generation 2"), None, "{lines}");
 }
 
 #[test]

@@ -15,7 +15,7 @@ const WRITE: &str = r#"Transaction(client: "p", does: Write(topic: "t", value: "
 /// Broker 1 alone gets two records of three, and broker 2 leads after it.
 const LOSS: &str = r#"Produce(topic: "t", value: "a"), Stop(broker: 2, how: Clean), Wait("5s"),
     Produce(topic: "t", value: "b"), Produce(topic: "t", value: "c"), Wait("10s"), Stop(broker: 1, how: Clean), Wait("5s")"#;
-const UNCLEAN: &str = r#"Start(broker: 2), Wait("5s"), Elect(topic: "t", partition: 0, kind: Unclean), Wait("5s")"#;
+const UNCLEAN: &str = r#"Start(broker: 2), Wait("10s"), Elect(topic: "t", partition: 0, kind: Unclean), Wait("5s")"#;
 
 /// Returns the lines of a play, and the property that it violates. Broker 1 leads `t`, and broker 3 is the coordinator.
 #[track_caller]

@@ -91,7 +91,7 @@ fn the_last_replica_in_sync_after_a_planned_stop_is_named() {
         script,
         expect![[r#"
             3 acknowledged records are gone: paid1, paid2, paid3 (t-0, offsets 0 to 2)
-            Kafka does not promise to keep such records: broker 1 was the only replica in sync, and lost unflushed records in a power loss (1 copy was promised, and 1 was destroyed); brokers 2 and 3 had a copy, but were down at the election, and truncated it to match the log of leader 1"#]],
+            Kafka does not promise to keep such records: broker 1 was the only replica in sync, and lost unflushed records in a power loss (1 copy was promised, and 1 was destroyed); broker 2 had a copy, but was down at the election, and truncated it to match the log of leader 1; broker 3 had a copy, but had left the ISR, and truncated it to match the log of leader 1"#]],
     );
     check(r#""min.insync.replicas": 2"#, script, expect![""]);
 }
@@ -171,7 +171,8 @@ fn an_outage_belongs_to_the_fault_before_it() {
            Start(broker: 3)"#,
         expect![[r#"
             outages      5.000s  kill broker 3: t-0 stalled writes with acks=all for 8.5 s: broker 3 was down, but still in the ISR
-                        30.000s  kill broker 1: t-0 had no leader for 10.1 s, and accepted no writes with acks=all for 32.0 s
+                        30.000s  kill broker 1: t-0 had no leader for 10.2 s, and accepted no writes with acks=all for 36.6 s
+            counts      timeouts, network latency, and the work of starts, shutdowns, elections and copies
         "#]],
     );
 }

@@ -115,9 +115,11 @@ fn a_retry_behind_a_younger_batch_misses_its_deadline_and_renumbers_that_batch()
         (false, "renumbers", "1.250s", None),
     ] {
         let timeouts = r#""request.timeout.ms": 1000, "delivery.timeout.ms": 1250, "retry.backoff.ms": 10"#;
+        // A backoff that cannot grow has no jitter.
+        let timeouts = format!(r#"{timeouts}, "retry.backoff.max.ms": 10"#);
         let properties = format!(r#"{timeouts}, "linger.ms": 0, "enable.idempotence": {idempotent}"#);
         let producer = format!("records: 2, partition: 1, properties: {{{properties}}}");
-        let mut scenario = with_producer(&producer, r#"Pause(broker: 3), Wait("1600ms"), Resume(broker: 3)"#);
+        let mut scenario = with_producer(&producer, r#"Cut(between: (1, 3)), Wait("1600ms"), Heal()"#);
         scenario
             .switches
             .insert("missed_deadline".to_owned(), ConfigValue::Text(rule.to_owned()));

@@ -37,6 +37,8 @@ fn offsets_expire_in_a_rebalance_only_in_the_releases_with_kafka_13636() {
 fn a_restarted_coordinator_sends_markers_before_it_is_registered() {
     let lines_with = |early_coordinator: &str| {
         let mut scenario = scenario("restarted-coordinator");
+        // The broker has to be back within its old session.
+        scenario.costs.start.fixed = "1s".parse().ok();
         let value = ConfigValue::Text(early_coordinator.to_owned());
         scenario.switches.insert("early_coordinator".to_owned(), value);
         events(&play_to_end(&scenario, 0))

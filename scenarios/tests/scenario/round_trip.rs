@@ -426,7 +426,7 @@ allow_invalid: false,
             earlier_model: false, fail_on: None, followers_keep_up: false, exact_release: None,
             version: FORMAT_VERSION,
             prelude: None,
-            load: None, latency: None, resumed: None,
+            load: None, latency: None, costs: Default::default(), resumed: None,
         }
     }
 }

@@ -112,6 +112,10 @@ impl StepFormatter<'_, '_> {
         match timer {
             Timer::Registration => "the controller handles a registration that has waited in its queue".to_owned(),
             Timer::CopyLog(partition) => format!("{me} copies {} to its new log directory", self.partition(partition)),
+            Timer::UncleanScan => format!(
+                "{me} looks for unclean elections; {}",
+                self.decision("none is possible")
+            ),
             Timer::UncleanRecovery(_) => format!("the recovery times out; {}", self.decision("no response yet")),
             Timer::Session(id) => self.session_ends(node, id),
             Timer::IsrNotice => "the ISR change notifications are published".into(),

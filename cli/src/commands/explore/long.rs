@@ -4,12 +4,10 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use models::config::TimeModel;
-use models::terms::faults::Fault;
 use scenarios::ask::long::{Adjust, LongFindings, LongRuns, RunSummary};
 use scenarios::diagnosis::answer::Exit;
-use sim_cluster::random_faults::FaultKind;
 use sim_formats::build::Refusal;
-use sim_formats::scenario::schema::{Faults, Scenario};
+use sim_formats::scenario::schema::Scenario;
 use sim_text::input::time_span::TimeSpan;
 
 use super::limits::apply_flags;
@@ -129,7 +127,7 @@ fn question(call: &mut Call<'_>, args: &Explore, lasts: TimeSpan) -> Result<Long
     question.at_once = args
         .at_once
         .iter()
-        .map(|word| at_once(word))
+        .map(|word| overrides::at_once(word))
         .collect::<Result<_, _>>()?;
     (question.first_seed, question.jobs) = (args.seed, call.settings.jobs());
     question.shard = args.shard.unwrap_or((0, 1));
@@ -170,19 +168,4 @@ fn adjustment(call: &Call<'_>, args: &Explore) -> Adjust {
             .and_then(|()| racks::apply(scenario, &rack_words));
         changed.is_ok()
     })
-}
-
-fn at_once(word: &str) -> Result<(FaultKind, u8), CallError> {
-    let refusal = || CallError::usage(format!("--at-once expects KIND=N with N from 0 to 255, got `{word}`"));
-    let (name, number) = word.split_once('=').ok_or_else(refusal)?;
-    let number = number.parse().map_err(|_| refusal())?;
-    if name == Fault::Admin.name() {
-        return Ok((FaultKind::OfCluster(Fault::Admin), number));
-    }
-
-    let mut budget = Faults::default();
-    overrides::fault(&mut budget, name, "1", word)?;
-    let kind = FaultKind::budget(&budget).next();
-    kind.map(|(kind, _)| (kind, number))
-        .ok_or_else(|| CallError::usage(format!("the fault `{name}` needs real Kafka")))
 }

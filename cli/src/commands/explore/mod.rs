@@ -18,12 +18,14 @@ use std::time::{Duration, Instant};
 
 use models::config::TimeModel;
 use scenarios::ask;
-use scenarios::diagnosis::answer::{Answer, Exit, Expected};
+use scenarios::diagnosis::answer::text::LosingSeeds;
+use scenarios::diagnosis::answer::{Exit, Expected};
 use sim_formats::build::build;
 use sim_formats::scenario::schema::Scenario;
 use sim_text::input::diagnostic::{Diagnostic, Kind};
 
 use super::Call;
+use crate::answers::searched_side::SearchedSide;
 use crate::args::Explore;
 use crate::exit::{CallError, CommandResult};
 use crate::input::{self, TOUR};
@@ -97,6 +99,11 @@ fn answer(call: &mut Call<'_>, args: &Explore, sets: Vec<RuleSet>) -> CommandRes
         }
         rows.push(search(call, args, set, time)?);
     }
+    if let [_, _, ..] = rows[..] {
+        for row in &mut rows {
+            row.losing_seeds = losing_seeds(call, row);
+        }
+    }
     let is_demonstration = demonstration::is_asked_for(&call.settings, args);
     if is_demonstration {
         rows.iter_mut().for_each(|row| row.exit = Exit::Expected);
@@ -130,17 +137,32 @@ fn search(call: &mut Call<'_>, args: &Explore, set: RuleSet, time: Option<Durati
 }
 
 /// Searches one side of `sim compare` as this command would, so that the two never disagree.
-pub fn search_side(call: &mut Call<'_>, args: &Explore, name: &str, scenario: Scenario) -> Result<Answer, CallError> {
+pub fn search_side(
+    call: &mut Call<'_>,
+    args: &Explore,
+    name: &str,
+    scenario: Scenario,
+) -> Result<SearchedSide, CallError> {
     let side = name.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.', "-");
     let file = format!("{}-{side}", scenario.name);
     let mut set = rules::set_of(call, args, scenario);
     (set.label, set.file) = (name.to_owned(), file);
     set.question.sampling.seeks_remedy = false;
-    if let Some((key, _)) = name.split_once('=') {
+    for (key, _) in name.split(' ').filter_map(|word| word.split_once('=')) {
         set.question.ask_about(key);
     }
     // A comparison only reports, so a side without the expected damage has its plain verdict.
-    Ok(search(call, args, set, None)?.answer.expecting(&Expected::default()))
+    let row = search(call, args, set, None)?;
+    Ok(SearchedSide {
+        name: name.to_owned(),
+        losing_seeds: losing_seeds(call, &row),
+        answer: row.answer.expecting(&Expected::default()),
+    })
+}
+
+fn losing_seeds(call: &mut Call<'_>, row: &Row) -> Option<LosingSeeds> {
+    let host = SearchHost::new(call, None, &row.set.label, &row.set.file);
+    ask::losing_seeds(&row.set.question, &row.explored, &row.answer, &host)
 }
 
 /// Places a problem in the scenario. If a script cannot have the random faults of `--faults`, it is an error of the call.

@@ -66,6 +66,7 @@ impl ExploreReport<'_> {
         let table = Comparison {
             heading: "release",
             rows: rows.iter().map(|row| (row.set.title.as_str(), &row.answer)).collect(),
+            losing_seeds: rows.iter().map(|row| row.losing_seeds).collect(),
             has_story: self.is_demonstration,
         };
         let mut lines = table.lines();
@@ -378,6 +379,7 @@ fn suggest_exhaustive_search(args: &Explore, row: &Row) -> Option<Line> {
 /// - `known`, `violations`: The known bug that explains the violation, and all `docs/json.md#violations`.
 /// - `not_applicable`: The properties that do not apply to the scenario.
 /// - `losing_runs`, `losing_seed`: Records were lost without violating a checked property.
+/// - `seeds_with_loss`: With a list of releases and `--keep-going`, the number of `seeds`, and of the `losing` ones among them.
 /// - `losses`: The lost records of the run that has lost the most, as in `sim.run/1`.
 /// - `harmed`: In the same form, those that silent damage or a bug of the disks has cost in the trace of the violation.
 /// - `unclean_elections`: The partitions of a script whose losses Kafka allows.
@@ -411,6 +413,7 @@ fn row_json(row: &Row) -> Value {
         "play_seed": play.map(|play| play.seed),
         "losing_runs": row.explored.tried.losing.map(|(runs, _)| runs),
         "losing_seed": most_lost.map(|played| played.seed).or(row.explored.tried.losing.map(|(_, seed)| seed)),
+        "seeds_with_loss": row.losing_seeds,
         "losses": most_lost.map(|played| &played.losses),
         "harmed": lost.map(harmed_in).filter(|losses| !losses.is_empty()),
         "unclean_elections": lost.and_then(|lost| match &lost.run {
@@ -444,7 +447,8 @@ fn row_json(row: &Row) -> Value {
 }
 
 /// The keys that the JSON of a row has only with a value.
-const OPTIONAL: [&str; 20] = [
+const OPTIONAL: [&str; 21] = [
+    "seeds_with_loss",
     "later_rules",
     "assumes",
     "stages",

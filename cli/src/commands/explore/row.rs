@@ -2,6 +2,7 @@
 
 use checker::shrink::Minimal;
 use scenarios::ask::{Explored, Findings, ViolatingRun};
+use scenarios::diagnosis::answer::text::LosingSeeds;
 use scenarios::diagnosis::answer::{Answer, Exit, Outcome};
 use scenarios::diagnosis::case::Case;
 use sim_cluster::play::Played;
@@ -23,6 +24,8 @@ pub struct Row {
     pub exit: Exit,
     pub explored: Explored,
     pub files: Files,
+    /// Only a table with several rows counts them.
+    pub losing_seeds: Option<LosingSeeds>,
 }
 
 #[derive(Default)]
@@ -53,6 +56,7 @@ impl Row {
             exit: findings.exit,
             explored: findings.details,
             files: Files::default(),
+            losing_seeds: None,
         };
         row.save_groups(call)?;
         row.save_first(call)?;

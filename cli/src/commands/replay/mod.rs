@@ -83,7 +83,7 @@ fn print_note(call: &mut Call<'_>, opened: &LoadedTrace) {
     };
     match call.out.format {
         Format::Human => call.out.line(note),
-        Format::Json | Format::Jsonl => call.out.hint(note),
+        Format::Json | Format::Jsonl | Format::Csv => call.out.hint(note),
     }
     call.out.note(format_args!("  recorded  {}", details.recorded));
     call.out.note(format_args!("  now       {}", details.now));

@@ -321,11 +321,14 @@ impl ControllerSide<'_> {
             Standing::Stale => false,
         };
         if remembered {
-            cx.arm(
-                &mut self.controller.timers,
-                Timer::Session(id),
-                until_looked_for(cx.config()),
-            );
+            // Only fencing waits for the periodic check. A registration is accepted as soon as the session has expired.
+            let is_fenced = matches!(standing, Standing::Fenced | Standing::ShutDownNow);
+            let since = if is_fenced {
+                Since::Now
+            } else {
+                until_looked_for(cx.config())
+            };
+            cx.arm(&mut self.controller.timers, Timer::Session(id), since);
         } else {
             self.controller.timers.cancel(Timer::Session(id));
         }
@@ -345,6 +348,11 @@ impl ControllerSide<'_> {
     /// Unfences a broker, and elects leaders for partitions without one.
     pub(super) fn unfence(&mut self, cx: &mut Context<'_>, batch: &mut Batch, id: BrokerId) {
         self.set_state(batch, id, BrokerState::Unfenced);
+        self.elect_for_leaderless(cx, batch);
+    }
+
+    /// Elects a leader for each partition without one, as far as the settings of its topic allow.
+    pub(super) fn elect_for_leaderless(&mut self, cx: &mut Context<'_>, batch: &mut Batch) {
         for partition in self.partitions_where(|state| state.leader.is_none()) {
             self.change(cx, batch, partition, PartitionTarget::default());
         }
@@ -513,6 +521,9 @@ impl ControllerSide<'_> {
                 moved: moved(&begun, &next),
             };
             announce_decision(cx, partition, &next, decision);
+            if next.leader.is_none() {
+                self.note_leaderless(cx);
+            }
             self.remove_from_elr_index(cx.config(), partition, &difference(&state.elr, &next.elr));
             batch.log.push(LogRecord::PartitionChange(partition, change.clone()));
             self.put(batch, Record::Partition(partition, next));

@@ -5,6 +5,7 @@ mod directories;
 mod heartbeat;
 mod operator;
 mod unclean_recovery;
+mod unclean_scan;
 
 use crate::Context;
 use crate::message::Msg;
@@ -15,6 +16,7 @@ pub use controller::{ControllerSide, on_alter_partition, on_assign, on_balance, 
 pub use heartbeat::on_heartbeat;
 pub use operator::on_command;
 pub(crate) use unclean_recovery::{on_log_info, on_log_info_lost, on_recovery_timeout};
+pub(crate) use unclean_scan::on_unclean_scan;
 
 /// Passes a request of a broker to its handler. `read` is how far the broker has read the metadata log.
 pub(crate) fn on_request(at: ControllerSide<'_>, cx: &mut Context<'_>, from: BrokerId, msg: &Msg, read: Read) {

@@ -246,12 +246,12 @@ impl ControllerSide<'_> {
             }
         }
         if known.unclean != settings.unclean {
-            // Differs from Kafka: enabling unclean elections triggers one immediately in each partition without a
-            // leader. From 3.9 on, Kafka finds these partitions by a periodic scan, within five minutes. This can hide
-            // a partition that stays offline until `ReplicationControlManager.maybeElectUncleanLeaders` runs. A search
-            // reaches a later election by giving the command later.
-            for partition in self.partitions_where(|state| state.leader.is_none()) {
-                self.change(cx, &mut batch, partition, PartitionTarget::default());
+            // Differs from Kafka: in a search, enabling unclean elections triggers one immediately in each partition without a
+            // leader. Kafka finds these partitions by a periodic scan, as a timed run does. A search reaches a later election by
+            // giving the command later.
+            match cx.config().pace {
+                TimeModel::Free => self.elect_for_leaderless(cx, &mut batch),
+                TimeModel::Clock => self.schedule_unclean_scan(cx),
             }
         }
         self.commit(cx, batch, None);

@@ -6,7 +6,7 @@ use sim_core::{Since, Span};
 use super::Part;
 use super::manager::{Kind, Standing};
 use crate::Context;
-use crate::config::TimeModel;
+use crate::config::{TimeModel, Times};
 use crate::consensus::raft::rules::PreVote;
 use crate::consensus::raft::{election, replication};
 use crate::message::raft::VoterKey;
@@ -16,15 +16,6 @@ use crate::terms::members::{NodeId, NodeSet};
 
 /// Number of different election timeouts.
 const LENGTHS: u32 = 8;
-
-/// `controller.quorum.election.timeout.ms`.
-const ELECTION: Span = Span::from_ms(1_000);
-
-/// `controller.quorum.fetch.timeout.ms`.
-const FETCH: Span = Span::from_ms(2_000);
-
-/// Time without fetches from a majority after which a leader resigns: one and a half fetch timeouts. Kafka: `LeaderState`.
-const CHECK_QUORUM: Span = Span::from_ms(3_000);
 
 /// Maximum time that a fetch waits at the leader. Kafka: `FETCH_MAX_WAIT_MS`.
 const FETCH_WAIT: Span = Span::from_ms(500);
@@ -36,7 +27,10 @@ const IDLE: Span = Span::from_ms(500);
 const CHANNEL: Span = Span::from_ms(100);
 
 /// Returns the duration of a quorum timer. Lower ids have slightly shorter election timeouts, so that equal choices do not collide.
-pub(crate) fn span(node: Node, timer: Timer) -> Option<Span> {
+///
+/// Differs from Kafka: in a timed run, the first election after the loss of the quorum's leader has no split vote. Kafka's voters
+/// time out together, and a split vote then makes the failover one or two seconds longer. A search has split votes.
+pub(crate) fn span(times: &Times, node: Node, timer: Timer) -> Option<Span> {
     let place = match node {
         Node::Voter(id) => u64::from(id.0),
         Node::Broker(_) | Node::Controller | Node::Client(_) | Node::ZooKeeper | Node::Server(_) => 0,
@@ -45,13 +39,14 @@ pub(crate) fn span(node: Node, timer: Timer) -> Option<Span> {
         Timer::Election(0) => Some(Span::from_us(1)),
         // Kafka: uniformly distributed in [T, 2T).
         Timer::Election(length) => {
-            let step = ELECTION.as_us() / u64::from(LENGTHS);
+            let step = times.quorum_election.as_us() / u64::from(LENGTHS);
             Some(Span::from_us(
-                ELECTION.as_us() + u64::from(length - 1) * step + place % 16 * 7_000,
+                times.quorum_election.as_us() + u64::from(length - 1) * step + place % 16 * 7_000,
             ))
         }
-        Timer::FetchTimeout => Some(Span::from_us(FETCH.as_us() + place % 16 * 7_000)),
-        Timer::CheckQuorum => Some(CHECK_QUORUM),
+        Timer::FetchTimeout => Some(Span::from_us(times.quorum_fetch.as_us() + place % 16 * 7_000)),
+        // Kafka: `LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`.
+        Timer::CheckQuorum => Some(Span::from_us(times.quorum_fetch.as_us() / 2 * 3)),
         Timer::QuorumWait => Some(FETCH_WAIT),
         Timer::Channel => Some(CHANNEL),
         Timer::Idle => Some(IDLE),

@@ -99,6 +99,7 @@ pub fn on_timer(mut at: ActiveSide<'_>, cx: &mut Context<'_>, timer: Timer) {
     at.decide(cx, None, |side, inner| match timer {
         Timer::Session(id) => kraft::on_session_end(side, inner, id),
         Timer::Balance => kraft::on_balance(side, inner),
+        Timer::UncleanScan => kraft::on_unclean_scan(side, inner),
         timer => panic!("a controller has no timer `{timer}`"),
     });
 }
@@ -225,6 +226,8 @@ impl QuorumController {
             controller: &mut self.controller,
         };
         side.watch_balance(cx);
+        cx.stamp(Moment::Leaderless);
+        side.schedule_unclean_scan(cx);
     }
 
     /// Deactivates the controller. Reverts uncommitted decisions, and rejects pending requests. Kafka: `QuorumController.renounce`.
@@ -243,7 +246,7 @@ impl QuorumController {
         silent.cancel_where(|timer| {
             matches!(
                 timer,
-                Timer::Session(_) | Timer::Balance | Timer::Idle | Timer::Registration
+                Timer::Session(_) | Timer::Balance | Timer::UncleanScan | Timer::Idle | Timer::Registration
             )
         });
         for pending in core::mem::take(&mut self.pending) {
@@ -309,6 +312,7 @@ impl ActiveSide<'_> {
         };
         let effects = cx.within::<Kafka>(cx.me(), cx.config(), |inner| handler(side, inner));
         cx.adopt(effects.armed);
+        effects.stamped.iter().for_each(|(_, moment, _)| cx.stamp(*moment));
         let mut decision = Decision::default();
         let mut answers = Vec::new();
         for (slot, op) in effects.ops {

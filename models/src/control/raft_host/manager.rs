@@ -409,8 +409,8 @@ impl Part<'_> {
         if after.kind == Kind::Down {
             self.manager.told = Epoch(0);
         } else if after.leader.is_some() && after.epoch > self.manager.told {
-            // Differs from Kafka: a broker repeats its pending requests as soon as the controller changes. In Kafka it
-            // waits for a timeout or a disconnect.
+            // Kafka repeats a pending request only after its timeout or a disconnect. A search can delay the new one for any time,
+            // and a timed run delays it as Kafka would.
             if self.manager.told > Epoch(0) {
                 cx.send(Node::Broker(broker), Msg::NewController);
             }

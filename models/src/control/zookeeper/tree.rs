@@ -7,7 +7,6 @@ use sim_core::{Arrival, Since, SmallVec};
 
 use super::ZooKeeperSide;
 use super::writes::multi;
-use crate::Context;
 use crate::config::TimeModel;
 use crate::decisions::zk_election;
 use crate::fact::Fact;
@@ -16,7 +15,8 @@ use crate::message::zookeeper::{Request, Watch, ZkResponse};
 use crate::metadata::{Assignment, BrokerState, PartitionState, Record, Registration};
 use crate::state::zookeeper::Session;
 use crate::terms::ids::{BrokerEpoch, BrokerId, Brokers, Directory, Node, Partition, TopicIndex};
-use crate::terms::{Choice, Timer, TopicSettings};
+use crate::terms::{Choice, Moment, Timer, TopicSettings};
+use crate::{Context, Kafka};
 
 /// Handles a request by a broker's session.
 pub fn on_request(
@@ -37,7 +37,7 @@ pub fn on_request(
         return reply(cx, from, ZkResponse::Expired(epoch));
     }
     if cx.config().pace == TimeModel::Clock {
-        cx.arm(&mut at.tree.timers, Timer::Session(from), Since::Now);
+        cx.arm(&mut at.tree.timers, Timer::Session(from), until_tick(cx));
     }
     match request {
         Request::Connect | Request::Ping => {}
@@ -107,7 +107,15 @@ pub fn on_server(at: ZooKeeperSide<'_>, _cx: &mut Context<'_>, down: u8) {
 pub fn on_quorum_restored(at: ZooKeeperSide<'_>, cx: &mut Context<'_>) {
     let ids: SmallVec<BrokerId, 4> = at.tree.sessions.iter().map(|(id, _)| *id).collect();
     for id in ids {
-        cx.arm(&mut at.tree.timers, Timer::Session(id), Since::Now);
+        cx.arm(&mut at.tree.timers, Timer::Session(id), until_tick(cx));
+    }
+}
+
+/// Lets a session end at the first tick after its timeout. ZooKeeper: `ExpiryQueue.roundToNextInterval`.
+fn until_tick(cx: &Context<'_>) -> Since<Kafka> {
+    match cx.config().pace {
+        TimeModel::Clock => Since::Beat(Moment::Active, cx.config().times.zookeeper_tick),
+        TimeModel::Free => Since::Now,
     }
 }
 
@@ -163,7 +171,7 @@ impl ZooKeeperSide<'_> {
             directory: Directory::default(),
         };
         self.tree.cluster.apply(&Record::Broker(id, registration));
-        cx.arm(&mut self.tree.timers, Timer::Session(id), Since::Now);
+        cx.arm(&mut self.tree.timers, Timer::Session(id), until_tick(cx));
         answer(cx, id, ZkResponse::Connected(epoch));
         self.fire(cx, Watch::Brokers);
     }

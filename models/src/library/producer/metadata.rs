@@ -5,7 +5,10 @@
 
 use alloc::boxed::Box;
 
+use sim_core::Since;
+
 use super::turn::Turn;
+use crate::config::Backoff;
 use crate::message::Msg;
 use crate::message::producing::{Led, Request, Then};
 use crate::state::sender::Metadata;
@@ -15,9 +18,13 @@ use crate::terms::{Code, PartitionResult, Timer};
 
 impl Turn<'_, '_> {
     /// Takes the partitions and leaders of a response. From 2.2 on, it ignores leaders of earlier epochs (KIP-320).
-    pub(super) fn on_metadata(&mut self, (topic, id): (TopicIndex, TopicId), partitions: &[Led]) {
+    pub(super) fn on_metadata(&mut self, from: BrokerId, (topic, id): (TopicIndex, TopicId), partitions: &[Led]) {
         if topic != self.own.topic {
             return;
+        }
+        // A broker without metadata is still starting, and Kafka's would refuse the connection.
+        if !partitions.is_empty() {
+            self.note_connected(from);
         }
         let checks_epochs = self.cx.config().client_rules().consumer_epoch().is_on();
         let own = &mut self.own.metadata;
@@ -37,15 +44,17 @@ impl Turn<'_, '_> {
                 Some((_, epoch)) if checks_epochs && own.epochs.get(partition) > Some(epoch) => {}
                 Some((leader, epoch)) => {
                     own.leaders.insert(*partition, *leader);
-                    own.epochs.insert(*partition, *epoch);
+                    if own.epochs.insert(*partition, *epoch) < Some(*epoch) {
+                        own.backoffs = 0;
+                    }
                 }
                 None => _ = own.leaders.remove(partition),
             }
         }
-        match self.lacks_metadata() {
-            true if self.timers.is_armed(Timer::ClientRetry) => {}
-            true => self.arm(Timer::ClientRetry),
-            false => self.timers.cancel(Timer::ClientRetry),
+        if self.lacks_metadata() {
+            self.back_off(&[self.settings.retry_backoff()]);
+        } else {
+            self.timers.cancel(Timer::ClientRetry);
         }
         if self.has_clock() {
             self.arm(Timer::MetadataAge);
@@ -66,6 +75,7 @@ impl Turn<'_, '_> {
             Some((leader, epoch)) => {
                 own.leaders.insert(partition, leader);
                 own.epochs.insert(partition, epoch);
+                own.backoffs = 0;
             }
             // The response to an earlier request may have named this leader already.
             None if result
@@ -84,20 +94,62 @@ impl Turn<'_, '_> {
         own.leaders.retain(|_, leader| *leader != broker);
         let was_asked = own.asked.take_if(|asked| *asked == broker).is_some();
         own.outdated |= (was_asked || own.leaders.len() < known) && (has_clock || self.own.left > 0);
+        own.connected.retain(|other| *other != broker);
+        // The timer was the timeout of that request.
+        if was_asked && has_clock {
+            self.back_off(&[self.settings.retry_backoff()]);
+        }
     }
 
-    /// Waits before the next metadata request. Without a clock, that request goes to another broker.
+    pub(super) fn note_connected(&mut self, broker: BrokerId) {
+        let has_clock = self.has_clock();
+        let connected = &mut self.own.metadata.connected;
+        if has_clock && !connected.contains(&broker) {
+            connected.push(broker);
+        }
+    }
+
+    /// Lets the next metadata request go to another broker.
     pub(super) fn note_unreachable(&mut self, broker: BrokerId) {
-        let (has_clock, brokers) = (self.has_clock(), self.cx.config().brokers.len());
+        let brokers = self.cx.config().brokers.len();
         let unreachable = &mut self.own.metadata.unreachable;
-        if let (false, Err(at)) = (has_clock, unreachable.binary_search(&broker)) {
+        if let Err(at) = unreachable.binary_search(&broker) {
             unreachable.insert(at, broker);
         }
         if unreachable.len() == brokers {
             unreachable.clear();
         }
+    }
+
+    /// Waits before the next metadata request, because a broker has refused the connection.
+    ///
+    /// Kafka's producer keeps the leader, and asks for metadata after each attempt to connect, so both backoffs apply.
+    pub(super) fn back_off_after_refusal(&mut self) {
         if !self.timers.is_armed(Timer::ClientRetry) {
-            self.arm(Timer::ClientRetry);
+            self.back_off(&[self.settings.retry_backoff(), self.settings.reconnect]);
+        }
+    }
+
+    /// Waits for the longest of these backoffs before the next metadata request. Kafka: `Metadata.timeToAllowUpdate`.
+    fn back_off(&mut self, backoffs: &[Backoff]) {
+        if !self.has_clock() {
+            return self.arm(Timer::ClientRetry);
+        }
+        let count = self.own.metadata.backoffs;
+        let ranges = backoffs.iter().map(|backoff| backoff.with_jitter(count));
+        let (shortest, longest) = ranges.max().unwrap_or_default();
+        self.own.metadata.backoffs = count.saturating_add(1);
+        self.cx
+            .arm(self.timers, Timer::ClientRetry, Since::NowFor(shortest, longest));
+    }
+
+    /// Ends the backoff, or gives up the broker that has not responded to the metadata request.
+    pub(super) fn on_metadata_timer(&mut self) {
+        let has_clock = self.has_clock();
+        let own = &mut self.own.metadata;
+        if let Some(silent) = own.asked.take_if(|_| has_clock) {
+            own.connected.retain(|other| *other != silent);
+            self.note_unreachable(silent);
         }
     }
 
@@ -106,10 +158,8 @@ impl Turn<'_, '_> {
         !self.own.unplaced.is_empty() || self.own.queues.keys().any(lacks_leader)
     }
 
-    /// Requests metadata from a broker with the fewest requests in flight, if it is missing or outdated. Kafka: `leastLoadedNode`.
-    ///
-    /// Differs from Kafka: in a timed run, a `KafkaProducer` asks another broker if a metadata response takes
-    /// `retry.backoff.ms`. The Java client waits for the request timeout.
+    /// Requests metadata if it is missing or outdated. It prefers a broker with an open connection, and then one with the fewest
+    /// requests in flight. Kafka: `NetworkClient.leastLoadedNode`.
     pub(super) fn update_metadata(&mut self) {
         if self.own.then == Then::Close && self.own.is_idle() {
             return self.timers.cancel_where(|_| true);
@@ -122,6 +172,10 @@ impl Turn<'_, '_> {
         let load = |id: &BrokerId| self.own.requests.get(id).map_or(0, |sent| sent.len());
         let brokers = self.cx.config().broker_ids();
         let mut brokers: Brokers = brokers.filter(|id| !own.unreachable.contains(id)).collect();
+        let is_ready = |id: &BrokerId| own.connected.contains(id) && load(id) < self.settings.in_flight as usize;
+        if brokers.iter().any(is_ready) {
+            brokers.retain(|id| is_ready(id));
+        }
         let least = brokers.iter().map(load).min();
         brokers.retain(|id| Some(load(id)) == least);
         let broker = brokers[self.cx.choose(METADATA_BROKER, brokers.len() as u32) as usize];
@@ -129,7 +183,9 @@ impl Turn<'_, '_> {
         let request = Request::Metadata(self.own.topic);
         self.cx.send(Node::Broker(broker), Msg::Request(Box::new(request)));
         if self.has_clock() {
-            self.arm(Timer::ClientRetry);
+            let timeout = self.settings.request;
+            self.cx
+                .arm(self.timers, Timer::ClientRetry, Since::NowFor(timeout, timeout));
         }
     }
 }

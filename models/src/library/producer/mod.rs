@@ -59,7 +59,7 @@ pub(crate) fn on_input(
             ..
         } => match &**response {
             Response::Produced(results) => turn.on_produce_response(*from, results),
-            Response::Metadata(topic, id, partitions) => turn.on_metadata((*topic, *id), partitions),
+            Response::Metadata(topic, id, partitions) => turn.on_metadata(*from, (*topic, *id), partitions),
         },
         Input::Disconnected(Slot::Queue(Node::Broker(broker), ..)) => turn.on_disconnect(*broker),
         Input::Disconnected(Slot::Queue(_, Node::Broker(broker), _)) => turn.on_refused(*broker),
@@ -136,8 +136,7 @@ impl Turn<'_, '_> {
             Timer::Batch(BatchTimer::Blocked, _) => self.on_blocked(),
             Timer::Batch(BatchTimer::Sticky, _) => self.own.sticky.partition = None,
             Timer::MetadataAge => self.own.metadata.outdated = true,
-            Timer::ClientRetry if self.has_clock() => self.own.metadata.asked = None,
-            Timer::ClientRetry => {}
+            Timer::ClientRetry => self.on_metadata_timer(),
             other => panic!("client {} has no timer `{other}`", self.me),
         }
     }

@@ -4,7 +4,7 @@ use alloc::boxed::Box;
 use alloc::collections::{BTreeSet, VecDeque};
 use alloc::vec::Vec;
 
-use sim_core::Op;
+use sim_core::{Op, Since};
 
 use super::turn::Turn;
 use crate::fact::Fact;
@@ -67,6 +67,7 @@ impl Turn<'_, '_> {
         let batches = self
             .end_request(from)
             .expect("a closed connection delivers no response");
+        self.note_connected(from);
         for (batch, own) in batches.into_iter().zip(results) {
             assert_eq!(
                 batch.first(),
@@ -121,7 +122,9 @@ impl Turn<'_, '_> {
         batch.attempts = if is_limited { batch.attempts } else { doubled }.saturating_add(1);
         batch.error = self.has_clock().then_some(code);
         if let Some(pause) = batch.pause {
-            self.arm(Timer::Batch(pause, batch.first()));
+            let (shortest, longest) = self.settings.retry_backoff().with_jitter(doubled);
+            let timer = Timer::Batch(pause, batch.first());
+            self.cx.arm(self.timers, timer, Since::NowFor(shortest, longest));
         }
         self.enqueue_again(batch);
     }
@@ -149,6 +152,10 @@ impl Turn<'_, '_> {
         self.cx.mark(back, Mark::Unused);
         self.cx.mark(Slot::Connection(broker, self.me), Mark::Ended);
         self.fail_requests(broker, Code::RequestTimedOut);
+        // The connection is in its reconnect backoff when the producer asks for metadata.
+        if self.has_clock() {
+            self.note_unreachable(broker);
+        }
     }
 
     pub(super) fn on_disconnect(&mut self, broker: BrokerId) {
@@ -167,6 +174,7 @@ impl Turn<'_, '_> {
         self.cx.order(self.queues_of(broker).0, Op::Drop);
         self.note_unreachable(broker);
         self.forget(broker);
+        self.back_off_after_refusal();
         let mut batches = Vec::new();
         while let Some(request) = self.end_request(broker) {
             batches.extend(request.into_iter().filter(|batch| !batch.has_result()));

@@ -88,7 +88,7 @@ pub fn offered_by(config: &Config, action: &Action<Kafka>) -> Slot {
         Action::Fire(Node::Broker(id), timer) => with_timer(config, *id, *timer),
         Action::Fire(Node::Server(id), _) => Slot::ZkServer(*id),
         Action::Fire(Node::Voter(id), timer) => match timer {
-            Timer::Session(_) | Timer::Balance | Timer::Idle | Timer::Registration => {
+            Timer::Session(_) | Timer::Balance | Timer::UncleanScan | Timer::Idle | Timer::Registration => {
                 Slot::QuorumController(config.roster().controller(*id))
             }
             _ => Slot::RaftManager(config.roster().controller(*id)),
@@ -178,6 +178,7 @@ fn with_timer(config: &Config, id: BrokerId, timer: Timer) -> Slot {
         | Timer::Flush
         | Timer::Registration
         | Timer::UncleanRecovery(_)
+        | Timer::UncleanScan
         | Timer::Lookup(_) => {
             panic!("a broker has no timer `{timer}`")
         }

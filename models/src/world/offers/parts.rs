@@ -95,7 +95,9 @@ pub(super) fn cost(timer: Timer) -> Option<Fault> {
         Timer::Coordinator(..) | Timer::Lookup(_) | Timer::Respond(_) | Timer::Migration(_) => None,
         Timer::Tier(_, TierTimer::Age) => Some(Fault::Expiry),
         Timer::Tier(_, TierTimer::Fail(_)) => Some(Fault::Store),
-        Timer::Tier(..) | Timer::Continue(..) | Timer::CopyLog(_) | Timer::UncleanRecovery(_) => None,
+        Timer::Tier(..) | Timer::Continue(..) | Timer::CopyLog(_) | Timer::UncleanRecovery(_) | Timer::UncleanScan => {
+            None
+        }
         Timer::Batch(BatchTimer::Request | BatchTimer::Delivery | BatchTimer::Blocked, _) => Some(Fault::Expiry),
         Timer::Batch(BatchTimer::Linger | BatchTimer::Backoff(_) | BatchTimer::Sticky, _) => None,
     }

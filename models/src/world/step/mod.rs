@@ -117,6 +117,7 @@ fn at_controller(config: &Config, input: &Input<Kafka>, stage: &mut Stage<'_>) {
         }
         Input::Fired(Timer::Registration) => stage.run::<ControllerSide>((), |at, cx| at.on_registration_event(cx)),
         Input::Fired(Timer::Balance) => stage.run::<ControllerSide>((), kraft::on_balance),
+        Input::Fired(Timer::UncleanScan) => stage.run::<ControllerSide>((), kraft::on_unclean_scan),
         Input::Fired(Timer::UncleanRecovery(partition)) => {
             stage.run::<ControllerSide>((), |at, cx| kraft::on_recovery_timeout(at, cx, *partition));
         }
@@ -410,6 +411,7 @@ fn fired_at_broker(me: BrokerId, timer: Timer, stage: &mut Stage<'_>) {
         | Timer::Flush
         | Timer::Registration
         | Timer::UncleanRecovery(_)
+        | Timer::UncleanScan
         | Timer::Coordinator(..)
         | Timer::Lookup(_)
         | Timer::Batch(..)

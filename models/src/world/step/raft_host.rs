@@ -31,7 +31,9 @@ fn at_member(config: &Config, id: NodeId, stage: &mut Stage<'_>, handler: impl F
 pub(super) fn at_voter(config: &Config, me: NodeId, input: &Input<crate::Kafka>, stage: &mut Stage<'_>) {
     match input {
         Input::Received { from, msg, .. } => received(config, me, *from, msg, stage),
-        Input::Fired(timer @ (Timer::Session(_) | Timer::Balance | Timer::Idle | Timer::Registration)) => {
+        Input::Fired(
+            timer @ (Timer::Session(_) | Timer::Balance | Timer::UncleanScan | Timer::Idle | Timer::Registration),
+        ) => {
             stage.run::<ActiveSide>((me,), |at, cx| controller::on_timer(at, cx, *timer));
         }
         Input::Fired(timer) => fired(config, me, *timer, stage),

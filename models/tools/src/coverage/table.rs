@@ -122,9 +122,11 @@ pub const TABLE: &[Row] = &[
     row(Broker, Warned, "brokers that do not verify transactions", &[
         "transaction.partition.verification.enable!=true",
     ]).only_with(&[Transactions]),
+    row(Broker, Modelled, "the timeouts of the quorum", &[
+        "controller.quorum.election.timeout.ms", "controller.quorum.fetch.timeout.ms",
+    ]).only_with(&[Clock]),
     row(Broker, Warned, "other timeouts of the quorum", &[
-        "controller.quorum.election.backoff.max.ms!=1000", "controller.quorum.election.timeout.ms!=1000",
-        "controller.quorum.fetch.timeout.ms!=2000", "controller.quorum.request.timeout.ms!=2000",
+        "controller.quorum.election.backoff.max.ms!=1000", "controller.quorum.request.timeout.ms!=2000",
         "controller.quorum.retry.backoff.ms!=20", "metadata.max.idle.interval.ms!=500",
     ]).only_with(&[Clock]),
     row(Broker, Warned, "other timeouts of brokers", &[
@@ -190,7 +192,7 @@ pub const TABLE: &[Row] = &[
         "batch.num.messages", "batch.size", "delivery.timeout.ms", "linger.ms", "max.block.ms", "message.timeout.ms",
         "metadata.max.age.ms", "partitioner", "partitioner.class", "partitioner.ignore.keys", "queue.buffering.max.ms",
         "request.timeout.ms", "retry.backoff.max.ms", "retry.backoff.ms", "sticky.partitioning.linger.ms",
-        "topic.metadata.refresh.interval.ms",
+        "reconnect.backoff.max.ms", "reconnect.backoff.ms", "topic.metadata.refresh.interval.ms",
     ]).only_with(&[Clock]),
     row(Producer, Harmless, "the model counts the size of a batch without compression", &[
         "compression.*",
@@ -201,7 +203,7 @@ pub const TABLE: &[Row] = &[
     row(Producer, Harmless, "it only tunes connections, or the choice of a partition", &[
         "connections.max.idle.ms", "enable.metrics.push", "interceptor.classes", "metadata.max.idle.ms",
         "metadata.recovery.*", "partitioner.adaptive.partitioning.enable", "partitioner.availability.timeout.ms",
-        "reconnect.backoff.*", "socket.connection.setup.*",
+        "socket.connection.setup.*",
     ]),
     row(Consumer, Modelled, "", &[
         "auto.offset.reset", "bootstrap.servers", "client.id", "client.rack", "enable.auto.commit", "group.id",

@@ -5,11 +5,13 @@ use std::collections::BTreeSet;
 use models::config::Config;
 use models::terms::ids::{Partition, TopicIndex};
 use sim_cluster::NotModelled;
+use sim_core::Span;
 use sim_formats::build::{ClusterSetup, MIN_ISR};
 use sim_formats::names;
 use sim_formats::recording::{ClientRun, Content, Disk, Head, Recording};
 use sim_formats::scenario::config_value::ConfigValue;
-use sim_formats::scenario::schema::Scenario;
+use sim_formats::scenario::schema::{CostDefaults, Scenario};
+use sim_text::input::time_span::TimeSpan;
 use sim_tools::command::client::ClientCommand;
 use sim_tools::command::tools::Tool;
 use sim_tools::ids::TopicPartition;
@@ -17,6 +19,8 @@ use sim_tools::ids::TopicPartition;
 use super::configuration::{built, scenario};
 use crate::disk_rows::has_disk_lines;
 use crate::{Hints, request};
+
+const QUICKEST_START: TimeSpan = TimeSpan::from_micros(1_500_000);
 
 /// The cluster of a recording. It has no topics and no clients, and grows like the cluster of a shell.
 #[derive(Clone)]
@@ -63,7 +67,16 @@ impl Blueprint {
             let setting = scenario.settings.entry("log.dirs".to_owned());
             setting.or_insert_with(|| ConfigValue::of_text(&names.join(",")));
         }
+        // The hints delay work as far as the recording shows, so the model takes the shortest times of all recordings.
+        scenario.costs.defaults = CostDefaults::Zero;
+        scenario.costs.start.fixed = Some(QUICKEST_START);
         let mut built = built(&scenario, &recording.head)?;
+        // A recording does not have the phases of ZooKeeper's pings and ticks, so a session ends close to its mean time.
+        if built.config.has_zookeeper() {
+            let times = &mut built.config.times;
+            times.heartbeat = Span::from_us(times.session.as_us() / 6);
+            times.zookeeper_tick = Span::from_us(1);
+        }
         // Recorded fetches are limited by bytes. Only a batch of a long log has the size of `replica.fetch.max.bytes`.
         built.config.fetch_batches = if long.is_empty() { u8::MAX } else { 1 };
         let min_isr = recording.head.setting(MIN_ISR).filter(|_| has_disk_lines(recording));

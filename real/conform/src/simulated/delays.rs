@@ -126,7 +126,7 @@ impl Delays {
         }
         let next_check = match action {
             Action::Fire(Node::Voter(_), Timer::Election(_) | Timer::FetchTimeout) => Span::ZERO,
-            _ => Span::from_us(at.blueprint.config().times.lag.as_us() / 2),
+            _ => at.blueprint.config().times.isr_check,
         };
         (at.timed.now() < self.waiting[action] + PATIENCE.max(next_check)).then_some(CHECK_AGAIN)
     }
@@ -370,7 +370,7 @@ impl Delays {
         };
         let lags = |id: &BrokerId| leading.peer(*id).is_some_and(|peer| peer.lagging);
         let leaving = self.leaving(at, leading, partition);
-        let next_check = Span::from_us(at.blueprint.config().times.lag.as_us() / 2);
+        let next_check = at.blueprint.config().times.isr_check;
         let soon = |id: &BrokerId| {
             let lag = Timer::Lag(partition, *id);
             replica.timers.is_armed(lag) && at.is_due(Node::Broker(leader), lag, next_check)

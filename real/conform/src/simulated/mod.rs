@@ -120,7 +120,7 @@ impl<'b> Choices<'b> for RecordingGuide {
         clock::advance(timed, limit, &mut answers, &mut delay)
     }
 
-    /// A recording has the times of fetches, but not those of a move between directories, which follows its throttle.
+    /// A recording has the times of fetches, but not those of a start, of the attempts of a shutdown, or of a move between directories.
     fn advance_admitted(
         &mut self,
         timed: &mut Timed<'b, Kafka>,
@@ -130,7 +130,9 @@ impl<'b> Choices<'b> for RecordingGuide {
         let mut answers = self.answers(timed);
         let (delays, blueprint) = (&mut self.delays, &self.blueprint);
         let mut delay = |timed: &Timed<'b, Kafka>, action: &Action<Kafka>| match action {
-            Action::Fire(_, Timer::CopyLog(_)) => admit(timed, action).delay(),
+            Action::Fire(_, Timer::CopyLog(_) | Timer::Retry | Timer::Leave | Timer::Migration(_)) => {
+                admit(timed, action).delay()
+            }
             _ => delays.delay(&Moment { timed, blueprint }, action),
         };
         clock::advance(timed, limit, &mut answers, &mut delay)

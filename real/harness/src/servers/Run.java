@@ -24,6 +24,7 @@ import servers.runtime.Scheduler;
 import servers.runtime.SimulatedProcess;
 import servers.state.Alarms;
 import servers.state.KafkaState;
+import servers.state.Outages;
 import servers.storms.Storms;
 
 /** The processes and the network of one seed. Time passes only during the order {@code advance}. */
@@ -53,6 +54,8 @@ final class Run implements KafkaLog.Observer {
 
     private FaultBudget budget;
     private Storms storms;
+    /** It is null unless a script runs. */
+    private Outages outages;
 
     Run(Path root, JsonNode order, ProgramTest test) throws ReflectiveOperationException {
         seed = order.get("seed").asLong();
@@ -89,10 +92,7 @@ final class Run implements KafkaLog.Observer {
             case "advance" -> scheduler.run(ns, () -> !events.isEmpty());
             case "start" -> start(host, order).status.thenAccept(done);
             case "signal" -> servers.get(host).signal(order.get("name").asText());
-            case "power" -> {
-                network.dropAllOf(host);
-                scheduler.disk().losePower(Path.of(order.get("folder").asText()));
-            }
+            case "power" -> losePower(host, order);
             case "delay" -> network.delay(host, to, ns);
             case "slow messages" ->
                 traffic.slowMessages.set(host, order.get("of").asText(), ns);
@@ -117,6 +117,11 @@ final class Run implements KafkaLog.Observer {
             case "draw" -> done.accept(budget.next());
             case "watch" -> budget.onRequest(() -> done.accept(null));
             case "narrate" -> state.narrate(text -> note("Kafka: " + text));
+            case "prepare durations" -> outages = new Outages(scheduler, network, state);
+            case "begin durations" -> outages.begin();
+            case "durations" ->
+                done.accept(Durations.of(outages, clients.stalls().all()));
+            case "controller" -> done.accept(outages.controller());
             case "settings" ->
                 done.accept(ServerSettings.of(order.get("scenario"), settingsOfServers(), storms != null));
             case "format" -> done.accept(storms == null ? List.of() : storms.formatFlags());
@@ -163,8 +168,20 @@ final class Run implements KafkaLog.Observer {
         scheduler.close();
     }
 
+    private void losePower(String host, JsonNode order) throws IOException {
+        if (order.get("is_silent").asBoolean()) {
+            network.powerOff(host);
+        } else {
+            network.dropAllOf(host);
+        }
+        scheduler.disk().losePower(Path.of(order.get("folder").asText()));
+    }
+
     private void onCall(String method, Object receiver, Object[] arguments) {
-        if (!alarms.onCall(method, receiver, arguments)) {
+        if (outages != null) {
+            outages.onCall(method, receiver, arguments);
+        }
+        if (!Probes.OF_CONTROLLERS.contains(method) && !alarms.onCall(method, receiver, arguments)) {
             state.onCall(method, receiver, arguments);
         }
     }
@@ -192,6 +209,7 @@ final class Run implements KafkaLog.Observer {
     }
 
     private SimulatedProcess start(String host, JsonNode order) throws IOException, ClassNotFoundException {
+        network.powerOn(host);
         SimulatedProcess server = new SimulatedProcess(scheduler, host);
         server.out = new FileOutputStream(order.get("log").asText(), true);
         server.err = server.out;
@@ -201,6 +219,9 @@ final class Run implements KafkaLog.Observer {
         server.launch(main, List.of(order.get("file").asText()));
         servers.put(host, server);
         starts.put(host, order);
+        if (outages != null) {
+            outages.onStart(server, settingsOf(order));
+        }
         return server;
     }
 }

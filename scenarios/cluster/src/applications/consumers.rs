@@ -1,5 +1,6 @@
 //! Starts consumers, and lets them commit on request. These calls wait for the coordinators.
 
+use models::coordinator::group::assignor::Library;
 use models::library::consumer::{Consumer, Delivery};
 use sim_formats::names::requested;
 use sim_tools::ids::TopicPartition;
@@ -8,8 +9,8 @@ use super::consumer::ConsumerHost;
 use super::context::ApplicationContext;
 use super::internal_topics::create_offsets_topic;
 use super::registry::{ConsumerProcess, Running};
-use super::settings::{ConsumerSettings, effective_settings};
-use crate::coordinators::TIMEOUT;
+use super::settings::{ConsumerSettings, effective_settings, java_times};
+use crate::coordinators::{Sender, TIMEOUT};
 use crate::driver::Goal;
 use crate::execution::NotModelled;
 use crate::metadata::{has_topic, partition_of_group};
@@ -40,6 +41,11 @@ pub(crate) fn start_consumer(
         received: Vec::new(),
         settings,
     };
+    if effective.member.library == Library::Java {
+        let times = java_times(context.settings(), &effective);
+        let requests = context.coordinators_mut().requests_mut();
+        requests.set_times(Sender::Client(process.number), times);
+    }
     let consumer = Consumer::new(effective, context.now());
     let all = context.applications_mut();
     all.failures.remove(name);

@@ -1,5 +1,6 @@
 //! The settings of consumers, with the defaults of each release.
 
+use models::config::Backoff;
 use models::coordinator::group::assignor::{Assignor, Library};
 use models::coordinator::group::member::Strategy;
 use models::coordinator::group::{Client, member};
@@ -9,6 +10,7 @@ use sim_tools::command::steps::Isolation;
 use sim_tools::groups::{Protocol, Times};
 
 use crate::context::Core;
+use crate::coordinators::ConsumerTimes;
 use crate::execution::NotModelled;
 use crate::settings::ClusterSettings;
 
@@ -126,7 +128,7 @@ fn member_settings(
     // Kafka: `ConsumerConfig`, KIP-62 and KIP-735.
     let session = match cluster_settings.version() {
         _ if !settings.follows_release || settings.times.session != Times::default().session => settings.times.session,
-        version if version < (0, 11) => Span::from_s(30),
+        _ if !cluster_settings.is_at_least("0.10.1.0") => Span::from_s(30),
         version if version < (3, 0) => Span::from_s(10),
         _ => settings.times.session,
     };
@@ -146,4 +148,22 @@ fn member_settings(
         rebalance: settings.times.rebalance,
         join_version: 9,
     })
+}
+
+/// Returns the timeouts and the backoff of a Java consumer. Kafka: `ConsumerConfig`.
+pub(super) fn java_times(cluster: &ClusterSettings, own: &Settings) -> ConsumerTimes {
+    let request = Span::from_s(match (cluster.is_at_least("0.10.1.0"), cluster.is_at_least("2.0.0")) {
+        (_, true) => 30,
+        (true, false) => 305,
+        (false, false) => 40,
+    });
+    let rest_of_session = own.member.session.saturating_sub(own.heartbeat).max(Span::from_s(1));
+    ConsumerTimes {
+        request,
+        heartbeat: request.min(rest_of_session),
+        backoff: Backoff {
+            first: Span::from_ms(100),
+            max: Span::from_ms(if cluster.is_at_least("3.7.0") { 1_000 } else { 100 }),
+        },
+    }
 }

@@ -310,6 +310,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Cluster<'c, G> {
         let Some(skipped) = skipped else {
             return false;
         };
+        self.simulation.waits.on_time_skipped(skipped);
         self.client_runtime().on_time_skipped(skipped);
         true
     }

@@ -59,6 +59,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
     /// Stops the producers and the random faults.
     pub(crate) fn end_load(&mut self) {
         self.workload.end_load();
+        self.simulation.guide.note_end_of_load(self.simulation.core.now());
         let timed = &self.simulation.core.timed;
         self.simulation.quiescence = Quiescence::new(Some(SettleDetector::of(timed)), timed.now());
         // A delay that has ended can have left messages in flight for longer than any timer runs.

@@ -42,6 +42,7 @@ use crate::settings::ClusterSettings;
 use crate::state::replica_log;
 use crate::timeline::{Recorder, Timeline, record_name};
 use crate::view::{Seen, View, edition};
+use crate::waits::Waits;
 use crate::{admin, applications, clients, lost_records};
 
 /// `default.api.timeout.ms` of the admin client.
@@ -133,7 +134,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
     }
 
     /// Returns the cluster of a scenario whose world is at the beginning of a run.
-    fn starting(
+    pub(crate) fn starting(
         built: Shared<'c, ClusterSetup>,
         scenario: Shared<'c, Scenario>,
         mut timed: Timed<'c, Kafka>,
@@ -157,6 +158,7 @@ impl<'c, 'w> Cluster<'c, Journal<'c, 'w>> {
         let simulation = &mut cluster.simulation;
         simulation.core.records = Records::numbered_from(built.roster.scripted(built.scripted_records()));
         simulation.quiescence = Quiescence::new(Some(detector), now);
+        simulation.waits = Waits::new(seed);
         simulation.operator.plan_topics(initial_topics(&built));
         if !scenario.state.is_settled() {
             simulation.processes.note_fault();

@@ -6,7 +6,7 @@ use models::Kafka;
 use models::state::slots::Slot;
 use models::terms::Batch;
 use models::terms::ids::{BrokerId, Node};
-use sim_core::{Action, Instant, Span};
+use sim_core::{Action, Instant, Span, Timed};
 use sim_explain::stream::{Clock, Recorder as StreamRecorder};
 
 use crate::agenda::{Agenda, Task};
@@ -24,6 +24,7 @@ use crate::replies::Replies;
 use crate::state::client_state;
 use crate::throttles::{Admission, Fetchers};
 use crate::timeline::{Recorder, record_name};
+use crate::waits::{Due, Waits, is_in_vain};
 
 #[derive(Clone)]
 pub(super) struct Simulation<'c, G> {
@@ -35,6 +36,7 @@ pub(super) struct Simulation<'c, G> {
     pub(super) quiescence: Quiescence,
     pub(super) processes: Processes,
     pub(super) hanging: HangingConnections,
+    pub(super) waits: Waits,
     pub(super) files: Files,
     pub(super) fetchers: Fetchers,
     pub(super) operator: Operator,
@@ -60,6 +62,7 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             replies: Replies::default(),
             processes: Processes::default(),
             hanging: HangingConnections::default(),
+            waits: Waits::new(0),
             files: Files::default(),
             fetchers: Fetchers::default(),
             operator,
@@ -78,14 +81,28 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
         let timed = &mut self.core.timed;
         let batch_bytes = |batch: &Batch| self.core.records.batch_bytes(batch);
         let (fetchers, sizes) = (&mut self.fetchers, self.core.settings.sizes(&batch_bytes));
-        let action = if has_sizes {
-            (self.guide).advance_admitted(timed, limit, &mut |timed, action| match self.hanging.delay(action) {
-                Some(span) => Admission::After(span),
-                None => fetchers.admit(timed, sizes, action),
-            })
-        } else {
-            self.guide.advance(timed, limit)
-        }?;
+        let mut admit = |timed: &Timed<'c, Kafka>, action: &Action<Kafka>| {
+            if let Some(span) = self.hanging.delay(action).filter(|_| has_sizes) {
+                return Admission::After(span);
+            }
+            let due = Due {
+                timed,
+                peers: &self.core.peers,
+                batch_bytes: &batch_bytes,
+            };
+            if let Some(span) = self.waits.delay(due, action) {
+                if !is_in_vain(&timed.world, action) {
+                    self.quiescence.expect_arrival(timed.now() + span);
+                }
+                return Admission::After(span);
+            }
+            if has_sizes {
+                fetchers.admit(timed, sizes, action)
+            } else {
+                Admission::Now
+            }
+        };
+        let action = self.guide.advance_admitted(timed, limit, &mut admit)?;
         self.after_step(coordinators, &action);
         Some(action)
     }
@@ -119,6 +136,8 @@ impl<'c, G: Choices<'c> + Observer<'c>> Simulation<'c, G> {
             driver.on_step(&self.core.timed, &mut self.agenda);
         }
         self.hanging.on_step(self.core.world(), action);
+        self.core.peers.on_step(&self.core.timed.world, action);
+        self.waits.on_step(&self.core, action);
         // The steps of a play keep their numbers, so only a cluster that grows suspends timers.
         let may_suspend = self.guide.setup().is_some();
         let is_background = self.fetchers.is_throttled_copy(action);

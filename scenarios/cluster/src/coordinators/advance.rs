@@ -34,6 +34,10 @@ impl Coordinators {
                     self.requests.break_connections(core, id);
                     self.is_dirty = true;
                 }
+                Slot::Life(id) if is_registering(world, id) => {
+                    self.requests.reset_connections(core, id);
+                    self.is_dirty = true;
+                }
                 Slot::Life(_) | Slot::Image(_) | Slot::Links => self.is_dirty = true,
                 Slot::Replica(_, partition) | Slot::Log(_, partition) => {
                     self.is_dirty |= self.homes.contains(&partition) || self.requests.concern(partition);

@@ -43,6 +43,7 @@ pub(crate) use calls::{ClientNotice, Retries};
 pub(crate) use context::CoordinatorContext;
 pub(crate) use groups::TIMEOUT;
 pub(crate) use reads::serve_read;
+pub(crate) use requests::ConsumerTimes;
 pub(crate) use shards::Coordinators;
 
 pub(crate) use calls::{Call, Produce, Sender};

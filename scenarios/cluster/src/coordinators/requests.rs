@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use checker::settling::NEVER;
 use models::World;
-use models::config::TRANSACTION_STATE;
+use models::config::{Backoff, TRANSACTION_STATE};
 use models::coordinator::{RequestId, group};
 use models::terms::Code;
 use models::terms::ids::{BrokerId, Offset, Partition, RecordId};
@@ -41,6 +41,8 @@ enum Stage {
     Handled,
     /// Its record is at this offset, and waits for the followers.
     Replicating(Offset),
+    /// Its broker has no power.
+    Unanswered,
     /// The response arrives at this time.
     Responded(Instant, Reply),
 }
@@ -107,7 +109,23 @@ pub(super) struct SendOrder {
     repeated: BTreeSet<(Sender, Partition)>,
 }
 
+/// The timeouts and the backoff of a Java consumer.
+///
+/// Differs from Kafka: a consumer repeats a failed automatic commit at its next interval, does not hold back a rejoin for its
+/// commit, and tries its last commit for 60 seconds. The Java client repeats after its backoff, holds the rejoin back from 3.2.1 on,
+/// and closes after 30 seconds. So more records can be read twice here.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ConsumerTimes {
+    pub(crate) request: Span,
+    /// A classic member gives its coordinator up when its session ends. Kafka: `AbstractCoordinator.HeartbeatThread`.
+    pub(crate) heartbeat: Span,
+    pub(crate) backoff: Backoff,
+}
+
 /// All requests without a result.
+///
+/// Differs from Kafka: a coordinator's write of an offset always times out after five seconds, and that of an assignment or of a
+/// transaction's state never does. Kafka uses `offsets.commit.timeout.ms` for the first two, and the transaction's timeout for the last.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Requests {
     open: BTreeMap<RequestNumber, Request>,
@@ -117,11 +135,22 @@ pub(crate) struct Requests {
     leaders: BTreeMap<(Sender, Partition), (Lookup, usize)>,
     /// The name of each client, with its group or its `transactional.id`.
     names: BTreeMap<Sender, (String, String)>,
+    /// The times of each Java consumer, with the number of its failures in a row.
+    consumers: BTreeMap<Sender, (ConsumerTimes, u8)>,
     /// The results that external clients have not taken yet.
     external_replies: Vec<(RequestNumber, Reply)>,
 }
 
 impl Requests {
+    pub(crate) fn set_times(&mut self, sender: Sender, times: ConsumerTimes) {
+        self.consumers.insert(sender, (times, 0));
+    }
+
+    fn backoff(&self, sender: &Sender) -> Span {
+        let own = self.consumers.get(sender);
+        own.map_or(BACKOFF, |(times, failures)| times.backoff.after(*failures))
+    }
+
     /// Adds a request that is due now.
     pub(super) fn add(
         &mut self,
@@ -246,7 +275,7 @@ impl Requests {
         if matches!(lookup, Lookup::Pending(at) if at <= now) {
             let listening =
                 broker_in_turn(core.world(), count).and_then(|id| leader_at(core.world(), id, partition)?.broker);
-            lookup = listening.map_or(Lookup::Pending(now + BACKOFF), Lookup::Known);
+            lookup = listening.map_or(Lookup::Pending(now + self.backoff(&key.0)), Lookup::Known);
             count += 1;
         }
         self.leaders.insert(key, (lookup, count));
@@ -289,7 +318,8 @@ impl Requests {
         (request.attempts == id.0 as u16 && is_handled).then(|| (number, link(request)))
     }
 
-    /// Fails the attempts at a broker whose process has ended, and drops its own requests.
+    /// Fails the attempts at a broker whose process has ended, and drops its own requests. A machine without power closes no
+    /// connection, so the attempts of simulated senders wait for their timeout, or for [`Self::reset_connections`].
     pub(super) fn break_connections(&mut self, core: &Core<'_>, broker: BrokerId) {
         let arrival = core.now() + base_latency(core.world());
         self.late
@@ -299,7 +329,16 @@ impl Requests {
         for request in self.open.values_mut() {
             let is_lost = request.connection.is_some_and(|(to, _)| to == broker);
             if is_lost && !matches!(request.stage, Stage::Responded(_, Reply::Missing)) {
-                request.stage = Stage::Responded(arrival, Reply::Missing);
+                request.stage = failure(core, request, broker, arrival);
+            }
+        }
+    }
+
+    /// Fails the attempts that wait for a machine without power, because it has returned.
+    pub(super) fn reset_connections(&mut self, core: &Core<'_>, broker: BrokerId) {
+        for request in self.open.values_mut() {
+            if matches!(request.stage, Stage::Unanswered) && request.connection.is_some_and(|(to, _)| to == broker) {
+                request.stage = Stage::Responded(core.now() + base_latency(core.world()), Reply::Missing);
             }
         }
     }
@@ -310,7 +349,7 @@ impl Requests {
         self.open.values().chain(late).flat_map(|request| {
             let stage = match request.stage {
                 Stage::Due(at) | Stage::Sent(at) | Stage::Responded(at, _) => Some(at),
-                Stage::Handled | Stage::Replicating(_) => None,
+                Stage::Handled | Stage::Replicating(_) | Stage::Unanswered => None,
             };
             let end = match request.retries {
                 Retries::Until(end) => Some(end),
@@ -413,7 +452,8 @@ impl Requests {
                 }
                 Some(_) => {}
             },
-            Stage::Due(_) | Stage::Sent(_) | Stage::Handled | Stage::Replicating(_) | Stage::Responded(..) => {}
+            Stage::Due(_) | Stage::Sent(_) | Stage::Handled | Stage::Replicating(_) => {}
+            Stage::Unanswered | Stage::Responded(..) => {}
         }
         None
     }
@@ -426,10 +466,13 @@ impl Requests {
         let place = (broker, request.partition);
         request.exchange = record_request(context, &request.sender, names, place, &request.call);
         let is_external = request.sender == Sender::External;
+        let own = self.consumers.get(&request.sender).map(|(times, _)| *times);
+        let usual = own.map_or(REQUEST_TIMEOUT, |times| times.request);
         let timeout = match &request.call {
             _ if is_external => NEVER,
-            Call::Group(_, group::Request::Join(join)) => REQUEST_TIMEOUT.max(join.rebalance + JOIN_MARGIN),
-            _ => REQUEST_TIMEOUT,
+            Call::Group(_, group::Request::Join(join)) => usual.max(join.rebalance + JOIN_MARGIN),
+            Call::Group(_, group::Request::Heartbeat(_)) => own.map_or(usual, |times| times.heartbeat),
+            _ => usual,
         };
         request.connection = Some((broker, now + timeout));
         request.attempts = request.attempts.wrapping_add(1);
@@ -439,7 +482,7 @@ impl Requests {
             now + latency(context, link(request))
         };
         request.stage = if has_ended(context.world(), broker) {
-            Stage::Responded(arrival, Reply::Missing)
+            failure(context.core(), request, broker, arrival)
         } else {
             Stage::Sent(arrival)
         };
@@ -453,7 +496,15 @@ impl Requests {
         place: Place,
         reply: Reply,
     ) -> Option<Progress> {
-        let again = context.now() + BACKOFF;
+        let request = &self.open[&number];
+        let again = context.now() + self.backoff(&request.sender);
+        if let (Call::Group(..), Some((_, failures))) = (&request.call, self.consumers.get_mut(&request.sender)) {
+            *failures = if reply.misses_leader() {
+                failures.saturating_add(1)
+            } else {
+                0
+            };
+        }
         if let Some(index) = self.open_request(number).exchange {
             record_response(context, index, &reply);
         }
@@ -515,6 +566,14 @@ impl Requests {
     fn set_stage(&mut self, number: RequestNumber, stage: Stage) {
         self.open_request(number).stage = stage;
     }
+}
+
+/// Returns the stage of an attempt at a broker whose process has ended. A real client is told at once, because its connection is real.
+fn failure(core: &Core<'_>, request: &Request, broker: BrokerId, arrival: Instant) -> Stage {
+    if core.peers.is_powerless(broker) && request.sender != Sender::External {
+        return Stage::Unanswered;
+    }
+    Stage::Responded(arrival, Reply::Missing)
 }
 
 /// Returns true if the broker of an attempt reads it now.

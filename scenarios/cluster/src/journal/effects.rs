@@ -136,6 +136,7 @@ pub(crate) struct ReportCursor {
     pub(super) until: Span,
     /// The number of outages until then.
     pub(super) outages: usize,
+    pub(super) has_duration: bool,
     pub(super) lost: BTreeSet<LostRecord>,
     /// The sentences about irregular records.
     pub(super) irregular: BTreeSet<[String; 2]>,

@@ -5,6 +5,8 @@ mod contents;
 mod effects;
 mod entries;
 mod growth;
+mod measurements;
+mod measuring;
 mod outages;
 mod page_cache;
 mod reports;
@@ -14,6 +16,7 @@ mod sessions;
 mod stalls;
 mod tally;
 mod timeline;
+mod write_meter;
 
 pub(crate) use entries::{Bounds, ClientActivity, PowerLoss};
 
@@ -21,6 +24,7 @@ pub use changes::without_client;
 pub(crate) use contents::RunResult;
 pub use effects::{After, AfterFault, Effect, LostMajority};
 pub use entries::{About, AfterViolation, Ended, Entry, Watched};
+pub use measurements::{Lasted, Latencies, Measurements, RecordCounts};
 pub use outages::Outage;
 pub use run::{IsStopped, Journal, VIOLATED};
 pub(crate) use script::NOT_POSSIBLE;

@@ -36,6 +36,8 @@ pub(crate) struct Periods {
     all: Vec<Outage>,
     /// The index of the current outage of each partition.
     open: BTreeMap<Partition, usize>,
+    /// The last time at which an outage began or ended.
+    pub(super) changed: Span,
 }
 
 impl Periods {
@@ -53,8 +55,9 @@ impl Periods {
                     to: None,
                 });
             }
-            (true, None) | (false, Some(_)) => {}
+            (true, None) | (false, Some(_)) => return,
         }
+        self.changed = now;
     }
 
     /// Returns the partitions whose outage lasts.

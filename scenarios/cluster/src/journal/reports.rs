@@ -46,6 +46,7 @@ impl Journal<'_, '_> {
         let lost_majority = LostMajority::in_window(config, &self.stalls, window, now);
         let mut lines: Vec<String> = lost_majority.iter().map(LostMajority::sentence).collect();
         lines.extend(sentences(&effects(config, &self.outages, &self.stalls, window, now)));
+        self.reported.has_duration |= !lines.is_empty();
         let are_all_led = self.outages.leaderless.open().next().is_none();
         if after == After::Fault && lines.is_empty() && are_all_led && config.all_partitions().next().is_some() {
             lines.push("no partition was without a leader".to_owned());
@@ -55,11 +56,17 @@ impl Journal<'_, '_> {
                 "; all replicas were in sync after {}",
                 seconds(tenths(whole.as_us()))
             ));
+            self.reported.has_duration = true;
         }
         self.reported.until = now;
         self.reported.outages = self.outages.leaderless.all().len();
         // A record is lost only when a leader changes.
         (lines, self.reported.outages > outages || after == After::Fault)
+    }
+
+    /// Returns whether a description of outages has named a duration.
+    pub fn has_reported_duration(&self) -> bool {
+        self.reported.has_duration
     }
 
     /// Describes those of these losses that are final, and that no earlier call has described.

@@ -36,6 +36,7 @@ use super::sessions::SessionOrder;
 use super::stalls::Stalls;
 use super::tally::Tally;
 use super::timeline::Timeline;
+use super::write_meter::WriteMeter;
 use crate::exchanges::{Exchange, Moment};
 use crate::execution::NotModelled;
 use crate::external::is_internal;
@@ -158,6 +159,10 @@ pub struct Journal<'c, 'w> {
     pub(super) client_activity: Option<ClientActivity>,
     /// `None` unless a caller has asked for it.
     pub(crate) timeline: Option<Timeline>,
+    /// `None` unless the run is measured.
+    pub(super) meter: Option<Box<WriteMeter>>,
+    /// In a measured run, the time of the last fault or repair of the script. It may still lie ahead.
+    pub(super) last_scripted_event: Option<Instant>,
     choices: SeededChooser,
     sessions: SessionOrder,
     changes: Changes,
@@ -235,6 +240,8 @@ impl<'c, 'w> Journal<'c, 'w> {
             ended: None,
             client_activity: None,
             timeline: None,
+            meter: None,
+            last_scripted_event: None,
             choices: SeededChooser {
                 stream: Stream::new(seed, Purpose::Choices),
                 power_loss: bounds.power_loss,
@@ -487,7 +494,12 @@ impl<'c> Observer<'c> for Journal<'c, '_> {
         self.page_caches.note(world, &scratch.written, timed.now());
         if self.has_history() {
             self.note_history(timed, action);
+        } else if self.is_measured() {
+            self.acknowledged.note(world, scratch, action);
+            let (_, time) = self.moment(timed.now());
+            self.outages.note(world, &scratch.written, time);
         }
+        self.note_writes(timed, action);
         if let Some(timeline) = &mut self.timeline {
             let time = timed.now().saturating_since(self.begin);
             timeline.note(world, scratch, fault_in_words(action), time);

@@ -13,7 +13,7 @@ use crate::driver::Goal;
 const TURN: Span = Span::from_ms(997);
 
 /// Returns the time in which each producer of a scenario with a load writes one record.
-fn per_record(scenario: &Scenario) -> Option<Span> {
+pub(super) fn per_record(scenario: &Scenario) -> Option<Span> {
     let producers = scenario.writes().count().max(1) as u64;
     Some(Span::from_us(
         producers * 1_000_000 / u64::from(scenario.load.as_ref()?.rate),

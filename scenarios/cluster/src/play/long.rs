@@ -6,7 +6,7 @@ use std::sync::Arc;
 use checker::watch::Violation;
 use checker::witness::Reached;
 use models::config::TimeModel;
-use sim_core::Span;
+use sim_core::{Instant, Span};
 use sim_formats::build::{Refusal, build, span};
 use sim_formats::scenario::schema::Scenario;
 
@@ -67,6 +67,11 @@ impl LongRun {
         }
     }
 
+    /// Returns the driver of the planned faults, for a run that begins at this time.
+    pub(super) fn driver(&self, begin: Instant) -> FaultDriver {
+        FaultDriver::new(self.menu.clone(), Some(self.rates.clone()), self.rounds.clone(), begin)
+    }
+
     /// Runs it. `progress` gets the virtual time now and then.
     ///
     /// # Errors
@@ -98,8 +103,7 @@ impl LongRun {
             None,
         );
         let begin = player.cluster.guide().begin();
-        let driver = FaultDriver::new(self.menu.clone(), Some(self.rates.clone()), self.rounds.clone(), begin);
-        player.cluster.add_random_faults(driver);
+        player.cluster.add_random_faults(self.driver(begin));
         player.begin(self.scenario.script.len());
 
         player.driver().await_checks();

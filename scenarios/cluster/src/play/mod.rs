@@ -6,6 +6,8 @@ mod groups;
 mod lines;
 mod load;
 mod long;
+mod measured;
+mod noticed;
 mod operator;
 mod other_cluster;
 mod repeat;
@@ -28,7 +30,7 @@ use models::terms::Choice;
 use models::terms::ids::{ClientId, Partition, RecordId};
 use models::{Kafka, World};
 use sim_core::trace::Decision;
-use sim_core::{Shared, Span};
+use sim_core::{Instant, Shared, Span};
 use sim_explain::stream::Stream;
 use sim_formats::build::{ClusterSetup, Refusal, build, span};
 use sim_formats::names::name;
@@ -55,6 +57,7 @@ use crate::{AfterFault, AfterViolation, Cluster, Ended, Entry, Outage, Watched};
 
 pub use client_log::{ClientLog, has_word, reproduce};
 pub use long::{Leg, LongRun};
+pub use measured::{AddedFaults, MeasuredRuns, play_measured, what_durations_count};
 pub use repeat::timeline;
 pub use sampled::{FailingPlay, Removable, Script};
 pub use shorten::{Reproduction, resume};
@@ -319,6 +322,10 @@ struct Player<'p, 'w> {
     client_violations: Vec<ClientViolation>,
     /// The transactional producers of a load.
     transactions: Vec<repeated_transactions::Transactions>,
+    /// In a measured run, the times of the faults and repairs so far, and of those in `meanwhile`.
+    fault_times: Vec<(Instant, noticed::Noticed)>,
+    /// Whether a `Settle` under load waits until the cluster has recovered, instead of for a fixed time.
+    settles_by_recovery: bool,
 }
 
 impl<'p, 'w> Player<'p, 'w> {
@@ -350,6 +357,8 @@ impl<'p, 'w> Player<'p, 'w> {
             begun: 0,
             client_violations: Vec::new(),
             transactions: Vec::new(),
+            fault_times: Vec::new(),
+            settles_by_recovery: false,
         }
     }
 
@@ -365,6 +374,7 @@ impl<'p, 'w> Player<'p, 'w> {
         self.cluster.plan_events(self.cluster.guide().begin(), meanwhile);
         self.begin_load();
         self.start_groups();
+        self.await_begin();
         let (script, begin) = (&scenario.script[..count], self.cluster.guide().begin());
         for (at, event) in script.iter().enumerate() {
             if !self.is_over() {
@@ -374,6 +384,7 @@ impl<'p, 'w> Player<'p, 'w> {
                     .operator_mut()
                     .set_next_event(next.map(|next| begin + Span::from_us(next.micros()).min(NEVER)));
                 self.event(event);
+                self.note_event(event, self.cluster.now());
             }
         }
     }

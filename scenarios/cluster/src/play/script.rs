@@ -47,7 +47,9 @@ impl<'c, 'w> Player<'c, 'w> {
             Event::Stop { broker, how, .. } => self.stop(*broker, *how),
             Event::Start { broker, disk, .. } => self.start(*broker, *disk),
             Event::Settle { label, .. } => {
-                if self.cluster.is_under_load() {
+                if self.settles_by_recovery {
+                    self.await_calm(Span::ZERO);
+                } else if self.cluster.is_under_load() {
                     self.cluster.wait(SETTLE_UNDER_LOAD);
                 } else if self.cluster.run(self.cluster.settled_by(), &Goal::Settled) {
                     self.cluster.check_clients(&mut self.client_violations);

@@ -15,6 +15,7 @@ use sim_tools::tools::groups::{GroupTable, GroupView, describe};
 use sim_tools::tools::logs::logs;
 
 use super::Played;
+use super::measured::what_durations_count;
 use crate::journal::{Ended, Entry, NOT_POSSIBLE};
 use crate::view::{Seen, View, dialect, edition, quorum_text};
 
@@ -66,6 +67,8 @@ impl Played {
         }
         if out.is_empty() && !self.faults.is_empty() {
             out.push_str("outages     none\n");
+        } else if !out.is_empty() {
+            let _ = writeln!(out, "counts      {}", what_durations_count(&self.built));
         }
         out
     }

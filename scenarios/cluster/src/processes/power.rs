@@ -21,9 +21,9 @@ const RETRY: Span = Span::from_ms(200);
 
 /// The clients that still take their connection to a broker without power for open.
 ///
-/// Differs from Kafka: after a power loss, only the connection of a producer or a plain `Consumer` to its leader hangs. A new
-/// connection is refused at once, and members of groups, transactional producers and real clients get a disconnect at once.
-/// Kafka's clients wait for `socket.connection.setup.timeout.ms` or `request.timeout.ms`. This can hide a longer wait.
+/// Differs from Kafka: after a power loss, a producer's new connection to that broker is refused at once, and a real client gets a
+/// disconnect at once. Kafka's clients wait for `socket.connection.setup.timeout.ms` or `request.timeout.ms`. This can hide a
+/// longer wait.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct HangingConnections(BTreeSet<(ClientId, BrokerId)>);
 

@@ -35,7 +35,9 @@ pub(super) fn skip_to_deadline(timed: &mut Timed<'_, Kafka>, deadlines: Deadline
     if idle < SKIP_MIN {
         return None;
     }
-    timed.skip(idle, &is_fixed, &|moment| moment == Moment::Active);
+    timed.skip(idle, &is_fixed, &|moment| {
+        matches!(moment, Moment::Active | Moment::Leaderless)
+    });
     Some(idle)
 }
 

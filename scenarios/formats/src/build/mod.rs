@@ -4,6 +4,7 @@ pub(crate) mod clients;
 mod conditions;
 mod continued;
 mod coordination;
+mod costs;
 mod disks;
 mod ensemble;
 mod extension;

@@ -22,6 +22,8 @@ use crate::scenario::schema::Start;
 /// The shortest wait of a fetch that is skipped, in round trips. Shorter ones keep pace with other messages, so their order matters.
 const ROUND_TRIPS_MIN: u64 = 10;
 
+const FIRST_REGISTRATION: Instant = Instant::from_us(1_500_000);
+
 /// Returns the time by which an action is postponed in a cluster whose partitions stay empty and idle until the given time.
 pub(super) type Skip = fn(&Timed<'_, Kafka>, &Action<Kafka>, Instant) -> Option<Span>;
 
@@ -43,14 +45,15 @@ impl ClusterSetup {
         if self.start == Start::Cold {
             return Timed::new(world, seed, latency);
         }
-        let mut timed = Timed::new(world, 0, latency);
+        // Without jitter, the first broker or voter becomes the controller, whatever the latency is.
+        let mut timed = Timed::new(world, 0, |config, lane| Latency::fixed(latency(config, lane).base_us));
         for (_, id) in self.config.quorum.iter().flat_map(Roster::separate) {
             order(&mut timed, &Action::Environment(Event::StartController(id)));
         }
         for id in self.config.broker_ids().take(brokers) {
             order(&mut timed, &Action::Environment(Event::Start(id)));
         }
-        settle(&mut timed, 0, nothing);
+        settle(&mut timed, 0, first_start);
         for (index, topic) in self.config.topics.iter().enumerate() {
             if topic.exists {
                 let create = Command::CreateTopic(TopicIndex(index as u16));
@@ -65,6 +68,7 @@ impl ClusterSetup {
         settle(&mut timed, 0, skip);
         let mut start = Prelude(timed);
         start_state::prepare(&mut start);
+        start.0.set_latency(latency);
         start.0.reseed(seed);
         start.0
     }
@@ -97,6 +101,13 @@ fn order(timed: &mut Timed<'_, Kafka>, action: &Action<Kafka>) {
         .find(action)
         .expect("a settling cluster can be started, given topics and asked");
     clock::perform(timed, &offer, &mut Harmless);
+}
+
+/// Postpones the first registration of each broker. The costs of a scenario must not change its first state, with which its stored
+/// traces and sessions begin.
+fn first_start(timed: &Timed<'_, Kafka>, action: &Action<Kafka>, _: Instant) -> Option<Span> {
+    let is_early = timed.now() < FIRST_REGISTRATION && matches!(action, Action::Fire(_, Timer::Retry));
+    is_early.then(|| FIRST_REGISTRATION.saturating_since(timed.now()))
 }
 
 /// Postpones no action.

@@ -1,12 +1,14 @@
 //! Builds the times of a cluster from the defaults of the preset's release and the settings of the scenario.
 
 use checker::settling::NEVER;
-use models::config::{Balance, TimeModel, Times};
+use models::config::{Backoff, Balance, TimeModel, Times};
+use models::rules::release_named;
 use sim_core::{Latency, Ratio, Span};
 use sim_text::input::path::Path;
 use sim_text::input::time_span::TimeSpan;
 
 use super::{Refusal, refuse};
+use crate::fixes::version::{has_fix, line_of};
 use crate::scenario::schema::{Client, Control, Load, Scenario};
 use crate::scenario::settings::{Release, client_setting};
 
@@ -19,8 +21,8 @@ const LATENCY_US_MAX: u32 = 100_000;
 /// `zookeeper.session.timeout.ms` from 2.5 on.
 const ZK_SESSION: Span = Span::from_ms(18_000);
 
-/// Pings in a session timeout: so a killed broker's session ends after five sixths of it or more, as recorded.
-const PINGS: u64 = 6;
+/// The pings of an idle client in one session timeout. ZooKeeper: `ClientCnxn.SendThread.run`.
+const PINGS: u64 = 3;
 
 /// Maximum virtual time to wait for the cluster to settle.
 pub const SETTLE_MAX: Span = Span::from_s(3_600);
@@ -37,6 +39,7 @@ pub fn span(time: TimeSpan) -> Span {
 /// Refuses times with which a cluster cannot settle.
 pub(super) fn check(scenario: &Scenario, pace: TimeModel, times: &Times) -> Result<(), Refusal> {
     check_latency_and_load(scenario)?;
+    super::costs::check(scenario.costs)?;
     let ms = |span: Span| span.as_us() / 1_000;
     let (session, heartbeat) = (ms(times.session), ms(times.heartbeat));
     let has_zookeeper = matches!(scenario.control, Control::ZooKeeper { .. });
@@ -122,10 +125,30 @@ pub(super) fn of(scenario: &Scenario, pace: TimeModel) -> Times {
             (session, Span::from_us(session.as_us() / PINGS))
         }
     };
+    let release = release_of(scenario);
+    let lag = ms("replica.lag.time.max.ms", own.lag);
+    let controller_request = ms("controller.socket.timeout.ms", own.controller_request);
+    let (heartbeat_timeout, heartbeat_backoff) =
+        heartbeat_failure(release, ms(SESSION, own.session), ms(HEARTBEAT, own.heartbeat));
     Times {
         session,
         heartbeat,
-        lag: ms("replica.lag.time.max.ms", own.lag),
+        heartbeat_timeout: heartbeat_timeout.min(controller_request),
+        heartbeat_backoff,
+        controller_request,
+        // A server grants no session of less than two ticks.
+        zookeeper_tick: own.zookeeper_tick.min(Span::from_us(session.as_us().div_ceil(2))),
+        quorum_fetch: ms("controller.quorum.fetch.timeout.ms", own.quorum_fetch),
+        quorum_election: ms("controller.quorum.election.timeout.ms", own.quorum_election),
+        announces_commits: has_fix(&["4.1.0"], release),
+        lag,
+        // Kafka: `ReplicaManager.startup`, `isr-expiration`.
+        isr_check: if has_fix(&["0.10.2.0"], release) {
+            Span::from_us(lag.as_us() / 2)
+        } else {
+            lag
+        },
+        unclean_scan: ms("unclean.leader.election.interval.ms", own.unclean_scan),
         fetch_wait: ms(FETCH_WAIT, own.fetch_wait),
         fetch_backoff: ms("replica.fetch.backoff.ms", own.fetch_backoff),
         checkpoint: ms("replica.high.watermark.checkpoint.interval.ms", own.checkpoint),
@@ -138,7 +161,7 @@ pub(super) fn of(scenario: &Scenario, pace: TimeModel) -> Times {
         shutdown_retry: ms("controlled.shutdown.retry.backoff.ms", own.shutdown_retry),
         isr_notice: own.isr_notice,
         remote_tasks: ms("remote.log.manager.task.interval.ms", own.remote_tasks),
-        boot: own.boot,
+        costs: super::costs::of(scenario),
         latency: match pace {
             TimeModel::Clock => latency(scenario),
             // A sampler with a clock wants messages to overtake each other now and then.
@@ -151,6 +174,37 @@ pub(super) fn of(scenario: &Scenario, pace: TimeModel) -> Times {
         },
         producers: own.producers,
     }
+}
+
+/// Returns the version whose timers a scenario has. The presets of single KIPs have those of the last release with ZooKeeper.
+fn release_of(scenario: &Scenario) -> &str {
+    let of_preset = release_named(&scenario.preset).and(line_of(&scenario.preset));
+    scenario.exact_version().or(of_preset).unwrap_or("3.9")
+}
+
+/// Returns the timeout of a heartbeat or a registration, and the pause after its failure. Kafka: `BrokerServer.startup`,
+/// `BrokerLifecycleManager.scheduleNextCommunicationAfterFailure`.
+fn heartbeat_failure(release: &str, session: Span, interval: Span) -> (Span, Backoff) {
+    // KAFKA-19294
+    if has_fix(&["3.9.2", "4.0.1"], release) {
+        return (interval, Backoff::fixed(interval));
+    }
+    let half_session = Span::from_us(session.as_us() / 2);
+    // KAFKA-14392
+    let timeout = if has_fix(&["3.3.2"], release) {
+        half_session
+    } else {
+        NEVER
+    };
+    let backoff = Backoff {
+        first: Span::from_ms(100),
+        max: if has_fix(&["4.0.0"], release) {
+            half_session
+        } else {
+            session
+        },
+    };
+    (timeout, backoff)
 }
 
 /// Returns the latency of a timed run.

@@ -29,6 +29,7 @@ impl Scenario {
             meanwhile: Vec::new(),
             load: None,
             latency: None,
+            costs: Default::default(),
             resumed: None,
             grown: Vec::new(),
             faults: Faults::default(),

@@ -64,6 +64,10 @@ pub fn configured(preset: &str, properties: &[(String, String)]) -> Result<Confi
     if given(&["delivery.timeout.ms", "message.timeout.ms"]).is_none() {
         settings.delivery = settings.delivery.max(settings.linger + settings.request);
     }
+    // Kafka: `CommonClientConfigs.postProcessReconnectBackoffConfigs`.
+    if given(&["reconnect.backoff.ms"]).is_some() && given(&["reconnect.backoff.max.ms"]).is_none() {
+        settings.reconnect.max = settings.reconnect.first;
+    }
     Ok(own)
 }
 
@@ -106,6 +110,8 @@ impl Configured {
             ("delivery.timeout.ms" | "message.timeout.ms", _) => own.delivery = timeout()?,
             ("retry.backoff.ms", _) => own.backoff = timeout()?,
             ("retry.backoff.max.ms", _) => own.backoff_max = timeout()?,
+            ("reconnect.backoff.ms", _) => own.reconnect.first = time()?,
+            ("reconnect.backoff.max.ms", _) => own.reconnect.max = time()?,
             ("metadata.max.age.ms", _) if is_java => own.metadata_age = Span::from_ms(count()?.into()),
             ("max.block.ms", _) if is_java => own.block = Some(timeout()?),
             ("partitioner.class", _) if value.ends_with(".RoundRobinPartitioner") => {

@@ -1,8 +1,10 @@
 //! Migrates a stored scenario, so that it means what it meant to the build that wrote it.
 
+use sim_text::input::time_span::TimeSpan;
+
 use crate::scenario::config_value::ConfigValue;
 use crate::scenario::resolved::REBALANCE;
-use crate::scenario::schema::{Control, PlacementOrder, Scenario};
+use crate::scenario::schema::{Control, CostDefaults, Costs, PlacementOrder, Scenario};
 
 /// The first revision whose placement of replicas follows racks.
 const RACK_AWARE_REVISION: u32 = 4;
@@ -13,6 +15,10 @@ const KAFKA_ORDER_REVISION: u32 = 5;
 /// The first revision in which old releases have their own defaults for unclean elections and for the election of
 /// preferred leaders, and in which a follower outside the first ISR catches up.
 const RELEASE_DEFAULTS_REVISION: u32 = 6;
+
+/// The first revision in which work takes time. Before it, only a start did.
+const COSTS_REVISION: u32 = 11;
+const START_WITHOUT_COSTS: TimeSpan = TimeSpan::from_micros(1_500_000);
 
 impl Scenario {
     /// Sets the fields whose defaults have changed since this revision of the rules, for a run with this seed. Traces,
@@ -33,6 +39,11 @@ impl Scenario {
                 self.settings.insert(REBALANCE.to_owned(), ConfigValue::Bool(true));
             }
             self.state.stuck_followers |= !self.state.partitions.is_empty();
+        }
+
+        if revision < COSTS_REVISION && self.costs == Costs::default() {
+            self.costs.defaults = CostDefaults::Zero;
+            self.costs.start.fixed = Some(START_WITHOUT_COSTS);
         }
     }
 }

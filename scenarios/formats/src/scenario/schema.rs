@@ -4,6 +4,7 @@
 //! and its position.
 
 mod clients;
+mod costs;
 mod load;
 
 use std::collections::BTreeMap;
@@ -34,6 +35,7 @@ use super::defaults::is_default;
 pub use super::faults::Faults;
 pub use super::topic::Topic;
 pub use clients::{Acks, Client, MemberStop, Reset, Source, TransactionEnd, Wants};
+pub use costs::{Cost, CostDefaults, Costs};
 pub use load::{Latency, Load};
 
 /// A scenario is a list of these fields in parentheses. Only `name`, `control` and `brokers` are required.
@@ -88,6 +90,9 @@ pub struct Scenario {
     /// The time that a message takes in a timed run. Default: 0.5 ms. Example: `latency: (base: "1ms", jitter: "2ms")`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub latency: Option<Latency>,
+    /// The time that work takes in a timed run. Default: as measured on real Kafka. Example: `costs: (start: (fixed: "20s"))`.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub costs: Costs,
     /// `sim` writes this field when it saves a run. It lists what commands added to the cluster, so that the trace replays. Example:
     /// `grown: [Topic((name: "later")), Broker(2)]`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

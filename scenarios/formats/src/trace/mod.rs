@@ -59,7 +59,7 @@ pub use replay::{Replay, Replayed, Stepped};
 const FORMAT_VERSION: u32 = 1;
 
 /// Revision of the rules. Each correction of the model that changes a run raises it.
-pub const RULES_REVISION: u32 = 10;
+pub const RULES_REVISION: u32 = 11;
 
 /// Version of this build.
 pub const BUILD: &str = env!("CARGO_PKG_VERSION");

@@ -109,7 +109,12 @@ fn migrated(written: Scenario, revision: u32) -> Scenario {
     let (placement, placement_order) = (written.placement, written.placement_order);
     let mut scenario = written;
     // A seed changes the placement only in a shell.
+    let costs = scenario.costs;
     scenario.migrate(revision, 0);
+    // Only a script runs again. The steps of a trace have no times.
+    if scenario.script.is_empty() {
+        scenario.costs = costs;
+    }
     let with_written_placement = Scenario {
         placement,
         placement_order,

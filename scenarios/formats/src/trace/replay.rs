@@ -338,7 +338,9 @@ fn timer_belongs(node: Node, timer: Timer) -> bool {
         Timer::CheckQuorum | Timer::QuorumWait | Timer::Idle => matches!(node, Node::Voter(_)),
         Timer::FetchTimeout | Timer::Channel => matches!(node, Node::Broker(_) | Node::Voter(_)),
         Timer::IsrNotice => matches!(node, Node::ZooKeeper | Node::Server(_)),
-        Timer::Registration | Timer::UncleanRecovery(_) => matches!(node, Node::Controller | Node::Voter(_)),
+        Timer::Registration | Timer::UncleanRecovery(_) | Timer::UncleanScan => {
+            matches!(node, Node::Controller | Node::Voter(_))
+        }
         Timer::Flush => matches!(node, Node::Server(_)),
         Timer::Leave => matches!(node, Node::Broker(_) | Node::Voter(_)),
         Timer::Halt => matches!(node, Node::Broker(_) | Node::Voter(_) | Node::Client(_)),

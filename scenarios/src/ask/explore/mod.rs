@@ -1,6 +1,7 @@
 //! The search of `sim explore`: its stages take turns, and then it explains what they have found.
 
 mod explored;
+mod losing_seeds;
 mod plays;
 mod repeats;
 mod seeds;
@@ -19,6 +20,7 @@ use super::search::{Findings, Search};
 use super::{Question, by_kind, release};
 use crate::diagnosis::answer::{Exit, Extent};
 pub use explored::{Coverage, Explored, FirstViolation, NotablePlays, Play, ViolatingRun};
+pub use losing_seeds::losing_seeds;
 pub(super) use plays::unjudged_records;
 pub use seeds::STEPS_MAX;
 pub use small_world::SmallWorldSearch;

@@ -16,7 +16,7 @@ mod drawn;
 mod findings;
 mod question;
 mod run;
-mod setup;
+pub(super) mod setup;
 mod story;
 
 use std::collections::BTreeSet;

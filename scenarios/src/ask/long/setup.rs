@@ -44,7 +44,11 @@ const DRAWN_KINDS: [Fault; 14] = [
 ];
 
 /// Returns the scenario of a seed with its load, and its faults.
-pub(super) fn of_seed(question: &LongRuns, given: &Scenario, seed: u64) -> Result<(Scenario, FaultRates), Refusal> {
+pub(in crate::ask) fn of_seed(
+    question: &LongRuns,
+    given: &Scenario,
+    seed: u64,
+) -> Result<(Scenario, FaultRates), Refusal> {
     let mut dice = Stream::new(seed, Purpose::Rest);
     let (mut scenario, rate, every) = match &question.draws {
         Some(adjust) => {

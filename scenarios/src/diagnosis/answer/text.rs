@@ -18,7 +18,7 @@ use sim_text::input::wrap;
 use super::{Answer, Extent, Origin, Outcome, Verdict, phrases};
 use crate::diagnosis::remaining::NO_PROMISED_LOSS;
 
-pub use comparison::{Comparison, release_title};
+pub use comparison::{Comparison, LosingSeeds, release_title};
 
 /// The size of an ordinary answer. Short steps of its story share a line to reach it.
 const USUAL_LINES: usize = 12;

@@ -237,7 +237,7 @@ fn a_simulated_plan_refuses_no_write() {
         let proof = prove(&base, &layout, &plan).expect("the cluster is small");
         assert!(proof.holds() && proof.acknowledged > 0, "{rows:?}: {proof:?}");
         assert!(
-            proof.leaderless_max < sim_core::Span::from_ms(100),
+            proof.leaderless_max < sim_core::Span::from_ms(300),
             "{rows:?}: {proof:?}"
         );
     }

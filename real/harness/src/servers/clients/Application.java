@@ -159,8 +159,16 @@ final class Application {
         Send send = history.add(sender, description.get("target").asText(), value);
         send.transaction = transaction;
         send.isCopy = source != null;
+        String requested = partition == null ? send.topic : send.topic + "-" + partition;
+        Stalls.Write write = history.stalls.send(name, requested, process.scheduler.nowNs());
         producer.send(new ProducerRecord<>(send.topic, partition, null, value), (result, error) -> {
-            if (error == null) {
+            // A record that fails for lack of metadata has no partition yet.
+            String chosen =
+                    result == null || result.partition() < 0 ? requested : send.topic + "-" + result.partition();
+            if (error != null) {
+                history.stalls.fail(write, chosen, process.scheduler.nowNs());
+            } else {
+                history.stalls.acknowledge(write, chosen, process.scheduler.nowNs());
                 send.partition = new TopicPartition(send.topic, result.partition());
                 send.offset = result.offset();
             }

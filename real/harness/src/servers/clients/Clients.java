@@ -47,6 +47,10 @@ public final class Clients {
         history.uncleanTopicIds.add(topicId);
     }
 
+    public Stalls stalls() {
+        return history.stalls;
+    }
+
     /** Lets the producers of the scenario send no new record until this time. */
     public void pauseWrites(long endNs) {
         applications.values().forEach(each -> each.pausedUntilNs = Math.max(each.pausedUntilNs, endNs));
@@ -98,6 +102,7 @@ public final class Clients {
         applications.put(name, application);
         application.start();
         application.process.status.thenRun(() -> {
+            history.stalls.abandon(name, scheduler.nowNs());
             if (application.failure != null) {
                 alarms.onEndOfClient("client " + name, describe(application.failure));
             }

@@ -16,6 +16,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 final class History {
     final List<Send> sends = new ArrayList<>();
     final List<Read> reads = new ArrayList<>();
+    final Stalls stalls = new Stalls();
     /** What the final check cannot judge. */
     final Set<String> unchecked = new TreeSet<>();
 

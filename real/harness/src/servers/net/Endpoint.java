@@ -42,6 +42,9 @@ public final class Endpoint implements Closeable {
 
     private boolean wasHeld;
     private boolean isStalled;
+    /** Whether its host has lost power, and so knows this connection no more. */
+    private boolean isForgotten;
+
     private Packet lastRequest;
     private int repeats;
 
@@ -180,6 +183,12 @@ public final class Endpoint implements Closeable {
         }
     }
 
+    /** Drops this end without a packet to its peer. A request to connect that has not arrived is not affected. */
+    void forget() {
+        inFlight.clear();
+        isForgotten = isClient || isConnected;
+    }
+
     /** Ends the connection at this end only, as a proxy can. The peer still gets what was sent, in its order. */
     public void breakOff() {
         send(Kind.CLOSE, null, 0);
@@ -239,6 +248,11 @@ public final class Endpoint implements Closeable {
     }
 
     private void arrive(Packet packet) {
+        // A host that has rebooted responds to a packet of an old connection with a reset.
+        if (peer.isForgotten) {
+            reset();
+            return;
+        }
         switch (packet.kind) {
             case CONNECT -> peer.accept();
             case ACCEPT -> peer.isConnected = true;

@@ -4,9 +4,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -33,6 +35,7 @@ public final class Network {
     final Map<Long, Endpoint> connections = new TreeMap<>();
 
     private final Map<List<String>, Long> delaysNs = new HashMap<>();
+    private final Set<String> withoutPower = new HashSet<>();
     private final SplittableRandom latencies;
     private long opened;
 
@@ -74,10 +77,7 @@ public final class Network {
 
     public void delay(String from, String to, long delayNs) {
         delaysNs.put(List.of(from, to), delayNs);
-        for (Endpoint client : List.copyOf(connections.values())) {
-            client.deliver();
-            client.peer().deliver();
-        }
+        deliverAll();
     }
 
     /** Holds what one host sends to another on the connections that are open now, or delivers it. */
@@ -103,6 +103,29 @@ public final class Network {
             if (client.host().equals(host) || client.peer().host().equals(host)) {
                 client.reset();
             }
+        }
+    }
+
+    /** Lets a host forget its connections, and ignore all packets. Its peers notice that only by their timeouts. */
+    public void powerOff(String host) {
+        withoutPower.add(host);
+        connections.values().stream()
+                .flatMap(client -> Stream.of(client, client.peer()))
+                .filter(end -> end.host().equals(host))
+                .forEach(Endpoint::forget);
+    }
+
+    /** Lets a host receive packets again, if it had no power. */
+    public void powerOn(String host) {
+        if (withoutPower.remove(host)) {
+            deliverAll();
+        }
+    }
+
+    private void deliverAll() {
+        for (Endpoint client : List.copyOf(connections.values())) {
+            client.deliver();
+            client.peer().deliver();
         }
     }
 
@@ -138,6 +161,9 @@ public final class Network {
     }
 
     long delayNs(String from, String to) {
+        if (withoutPower.contains(to)) {
+            return CUT;
+        }
         return delaysNs.isEmpty() ? 0 : delaysNs.getOrDefault(List.of(from, to), 0L);
     }
 

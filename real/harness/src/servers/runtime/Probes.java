@@ -23,10 +23,19 @@ public final class Probes {
     public static final String CONTROLLER_RESPONSE = "NodeToControllerRequestThread.handleResponse";
     public static final String SESSION = "GroupMetadataManager.scheduleConsumerGroupSessionTimeout";
     public static final String GROUP_HEARTBEAT = "GroupMetadataManager.consumerGroupHeartbeat";
+    public static final String KRAFT_FAILOVER = "QuorumController.claim";
+    public static final String ZK_FAILOVER = "KafkaController.onControllerFailover";
+    public static final String ZK_ASSIGNMENT = "ControllerContext.updatePartitionFullReplicaAssignment";
+    public static final String ZK_LEADER_AND_ISR = "ControllerContext.putPartitionLeadershipInfo";
+    public static final String ZK_DELETION = "ControllerContext.removeTopic";
     public static final String FAULT = "LoggingFaultHandler.handleFault";
     public static final String FATAL_FAULT = "ProcessTerminatingFaultHandler.handleFault";
     /** The runtime reports this itself. The argument is the exception that has ended the thread, or null. */
     public static final String END_OF_THREAD = "Thread.exit";
+
+    /** Only the measurement of outages reads these. They are reported at the start of their methods. */
+    public static final Set<String> OF_CONTROLLERS =
+            Set.of(KRAFT_FAILOVER, ZK_FAILOVER, ZK_ASSIGNMENT, ZK_LEADER_AND_ISR, ZK_DELETION);
 
     public static final Set<String> AT_RETURN = Set.of(IMAGE, BROKER);
     public static final Set<String> AT_START = Set.of(

@@ -118,6 +118,11 @@ public final class SimulatedProcess {
         }
     }
 
+    /** Whether it has neither ended nor been paused. */
+    public boolean isAwake() {
+        return !isPaused && !status.isDone();
+    }
+
     /** Whether its shutdown has begun. */
     public boolean isExiting() {
         return isExiting;
@@ -198,7 +203,7 @@ public final class SimulatedProcess {
         if (isPaused) {
             pausedFibers.add(fiber);
         }
-        return !isPaused && !status.isDone();
+        return isAwake();
     }
 
     void exit(int code) {

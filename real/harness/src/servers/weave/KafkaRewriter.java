@@ -84,7 +84,7 @@ class KafkaRewriter extends Rewriter {
     void write(CodeBuilder code, MethodModel method, CodeModel original) {
         String name = name(method);
         ClassDesc result = method.methodTypeSymbol().returnType();
-        if (Probes.AT_START.contains(name)) {
+        if (Probes.AT_START.contains(name) || Probes.OF_CONTROLLERS.contains(name)) {
             probe(code, method);
         }
         if (NEW_METRIC.matcher(name).matches()) {

@@ -171,6 +171,33 @@ final class SimulationTest implements Network.Observer {
         assertEquals(List.of(7, 5L, -1, 6L), seen);
     }
 
+    @Test
+    void aHostWithoutPowerIsSilentAndResetsItsOldConnectionsOnceItIsBack() {
+        Network network = new Network(scheduler, this);
+        process.spawn(
+                "server", () -> new ServerSocket(9092).accept().getInputStream().read());
+        runFor(1);
+        Endpoint waiting = network.connect("2", 9092);
+        Endpoint sending = network.connect("2", 9092);
+        runFor(1);
+
+        process.kill();
+        network.powerOff("1");
+        sending.write(new byte[] {7});
+        Endpoint connecting = network.connect("2", 9092);
+        List<Endpoint> ends = List.of(waiting, sending, connecting);
+        runFor(60);
+        assertEquals(
+                List.of(false, false, false),
+                ends.stream().map(Endpoint::hasEnded).toList());
+
+        network.powerOn("1");
+        runFor(1);
+        assertEquals(
+                List.of(false, true, true),
+                ends.stream().map(Endpoint::hasEnded).toList());
+    }
+
     /** Kafka: InFlightRequests expires a request only if more than its timeout has passed, in whole milliseconds. */
     @Test
     void aSelectorWakesJustAfterItsDeadline() {

@@ -313,7 +313,7 @@ impl Client {
     }
 
     /// Returns the number of records that the application of such a producer sends at once.
-    pub(crate) fn burst(&self) -> u32 {
+    pub fn burst(&self) -> u32 {
         match self {
             Client::KafkaProducer { burst, .. } => burst.unwrap_or(1),
             Client::Idempotent { in_flight, .. } => in_flight.unwrap_or(IN_FLIGHT_MAX),

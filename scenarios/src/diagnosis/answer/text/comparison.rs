@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use models::rules::plane;
-use sim_core::words::counted;
+use serde::Serialize;
+use sim_core::words::{counted, grouped};
 use sim_formats::scenario::schema::{Control, Scenario};
 use sim_text::input::wrap;
 use sim_tools::coverage::why_inconclusive;
@@ -14,12 +15,21 @@ use crate::diagnosis::answer::{Answer, Cause, Extent, Outcome, Verdict, phrases}
 /// The column of faults wraps if the table is too wide, but it keeps this width.
 const NEEDS_WIDTH_MIN: usize = 18;
 
+/// The seeds of a search, and how many of them lose an acknowledged record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct LosingSeeds {
+    pub losing: u64,
+    pub seeds: u64,
+}
+
 /// The searches of a table.
 pub struct Comparison<'c> {
     /// What the rows differ in, such as `release`.
     pub heading: &'static str,
     /// Each answer with the title of its row.
     pub rows: Vec<(&'c str, &'c Answer)>,
+    /// The seeds of each row that lose a record, if they were counted.
+    pub losing_seeds: Vec<Option<LosingSeeds>>,
     /// Whether the steps of the worst outcome follow the table.
     pub has_story: bool,
 }
@@ -59,6 +69,10 @@ impl Comparison<'_> {
         };
         lines.extend(under("also", self.of_each_row(news), Line::Prose));
         lines.extend(self.searched_line());
+        if self.has_seeds() {
+            let text = "the seeds that lose a record compare the rows, and are no probability in production";
+            lines.push(Line::Prose("seeds", text.to_owned()));
+        }
         lines.extend(under("however", self.of_each_row(limits_of), Line::Prose));
         lines.extend(under(
             "assumes",
@@ -117,6 +131,25 @@ impl Comparison<'_> {
         Line::Verdict(verdict, format!("{} in these {all} cases", self.rows[0].1.claim()))
     }
 
+    fn has_seeds(&self) -> bool {
+        self.losing_seeds.iter().any(Option::is_some)
+    }
+
+    /// Appends the column with the seeds that lose a record to the column of the results.
+    fn add_seeds(&self, rows: &mut [[String; 4]]) {
+        let cell = |count: &Option<LosingSeeds>| match count {
+            Some(count) => format!("{} of {}", grouped(count.losing), grouped(count.seeds)),
+            None => "-".to_owned(),
+        };
+        let cells = ["losing seeds".to_owned()]
+            .into_iter()
+            .chain(self.losing_seeds.iter().map(cell));
+        let width = rows.iter().map(|row| row[1].len()).max().unwrap_or(0);
+        for (row, cell) in rows.iter_mut().zip(cells) {
+            row[1] = format!("{:width$}  {cell}", row[1]);
+        }
+    }
+
     fn has_one_budget(&self) -> bool {
         self.answers()
             .all(|answer| answer.scenario.faults == self.rows[0].1.scenario.faults)
@@ -163,6 +196,9 @@ impl Comparison<'_> {
                 answer.verdict().word()
             };
             rows.push([(*title).to_owned(), result, needs, cause]);
+        }
+        if self.has_seeds() {
+            self.add_seeds(&mut rows);
         }
         for column in [2, 3] {
             if rows[1..].iter().all(|row| row[column].is_empty()) {

@@ -1,9 +1,15 @@
 //! Applies `--release`, `--set`, `--faults` and `--property` to a scenario.
 
+mod costs;
+mod producers;
+
+pub use producers::producer_property;
+
 use models::config::TimeModel;
 use models::terms::faults::Fault;
 use scenarios::diagnosis::answer::phrases;
 use sim_advisor::racks;
+use sim_cluster::random_faults::FaultKind;
 use sim_formats::build::names;
 use sim_formats::scenario::schema::{Clock, Faults, Scenario, Start};
 use sim_formats::scenario::settings::{Release, SETTINGS, Scope, Setting, node_setting, topic_setting};
@@ -56,11 +62,17 @@ pub fn set(scenario: &mut Scenario, word: &str) -> Result<(), CallError> {
         }
         return Ok(());
     }
+    if key == "costs" || key.starts_with("costs.") {
+        return costs::set(&mut scenario.costs, key, value);
+    }
     if FIELDS.contains(&released_name(key)) {
         return field(scenario, released_name(key), value);
     }
     if workload::KEYS.contains(&key) {
         return workload::set(scenario, &[(key, value)]).map_err(CallError::usage);
+    }
+    if let Some(property) = producers::property(scenario, key) {
+        return producers::set(scenario, property, value);
     }
     // `sim list settings` and our hints print `max` for a setting without a limit.
     let is_unlimited = value == "max" && topic_setting(key).or_else(|| node_setting(key)).is_some();
@@ -169,6 +181,7 @@ fn unknown(key: &str) -> CallError {
         .map(|setting| setting.name)
         .chain(names().switches.iter().map(|switch| switch.name))
         .chain(workload::KEYS)
+        .chain(["costs"])
         .chain(FIELDS.map(current_name));
     let refusal = CallError::usage(format!("--set knows no field, setting or switch `{key}`"));
     match did_you_mean(key, names) {
@@ -348,6 +361,22 @@ pub fn fault(budget: &mut Faults, kind: &str, number: &str, word: &str) -> Resul
         .parse()
         .map_err(|_| CallError::usage(format!("a budget is a number from 0 to 255, got `{word}`")))?;
     Ok(())
+}
+
+/// Reads one `KIND=N` of `--at-once`.
+pub fn at_once(word: &str) -> Result<(FaultKind, u8), CallError> {
+    let refusal = || CallError::usage(format!("--at-once expects KIND=N with N from 0 to 255, got `{word}`"));
+    let (name, number) = word.split_once('=').ok_or_else(refusal)?;
+    let number = number.parse().map_err(|_| refusal())?;
+    if name == Fault::Admin.name() {
+        return Ok((FaultKind::OfCluster(Fault::Admin), number));
+    }
+
+    let mut budget = Faults::default();
+    fault(&mut budget, name, "1", word)?;
+    let kind = FaultKind::budget(&budget).next();
+    kind.map(|(kind, _)| (kind, number))
+        .ok_or_else(|| CallError::usage(format!("the fault `{name}` needs real Kafka")))
 }
 
 /// Refuses a property of `--property` that does not apply to the scenario.
